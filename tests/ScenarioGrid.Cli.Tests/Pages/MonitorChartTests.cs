@@ -1,10 +1,10 @@
 using ScenarioGrid.Client.Monitoring;
-using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Web.Pages.Monitors;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
-/// <summary>Tests the periods, axes and order of limits that the pages of monitors compute.</summary>
+/// <summary>Tests the periods and order of limits that the pages of monitors compute.</summary>
 public sealed class MonitorChartTests
 {
     private static readonly DateTimeOffset Start = new(2026, 3, 1, 0, 0, 0, TimeSpan.Zero);
@@ -20,11 +20,14 @@ public sealed class MonitorChartTests
         MonitorEntry[] entries = [Evaluate(0, MonitorState.Pass), Evaluate(1, state), Evaluate(3, MonitorState.Pass)];
 
         var timeline = new StatusTimeline(CreateStatus(MonitorState.Pass), entries, Start.AddHours(4));
-        var chart = new LimitChartView(new LimitView(Reading, isCurrent: true), timeline);
+        var chart = MonitorCharts.CreateLimit(new LimitView(Reading, isCurrent: true), timeline);
 
         Assert.Equal([(1, 3)], timeline.Gaps.Select(GetHours));
-        Assert.Equal([(0, 1), (3, 4)], chart.Steps.Select(step => GetHours(step.Period)));
-        Assert.Equal(["pass", LimitChartView.InvalidStyle, "pass"], chart.Points.Select(point => point.Style));
+        var plot = Assert.IsType<CartesianPlot>(Assert.Single(chart.Plots));
+        var drawn = plot.Series[0].Points.Where(point => !double.IsNaN(point.Y));
+        Assert.Equal([0, 1, 3, 4], drawn.Select(point => DateTimeOffset.FromUnixTimeMilliseconds((long)point.X).Hour));
+        Assert.Equal(
+            [ChartColour.Good, ChartColour.Faint, ChartColour.Good], plot.Series[1].Points.Select(p => p.Colour));
     }
 
     [Theory]
@@ -49,23 +52,6 @@ public sealed class MonitorChartTests
         var timeline = new StatusTimeline(CreateStatus(MonitorState.Fail), entries, now: null);
 
         Assert.Equal([(0, 1)], timeline.States.Select(GetHours));
-    }
-
-    [Theory]
-    [InlineData(0, 0)]
-    [InlineData(0, 2.5e6)]
-    [InlineData(-3e6, -1e6)]
-    [InlineData(1, 1.0000000001)]
-    [InlineData(1e-12, 1e-3)]
-    [InlineData(7, 7)]
-    public void An_axis_contains_its_values_and_has_distinct_labels(double min, double max)
-    {
-        var axis = new ValueAxis([min, max], Usd.Info);
-
-        Assert.InRange(axis.GetY(min), 0, ValueAxis.Height);
-        Assert.InRange(axis.GetY(max), 0, axis.GetY(min));
-        Assert.NotEmpty(axis.Ticks);
-        Assert.Distinct(axis.Ticks.Select(tick => tick.Label));
     }
 
     [Fact]

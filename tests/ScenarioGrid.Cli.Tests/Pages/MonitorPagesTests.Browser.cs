@@ -20,8 +20,8 @@ public sealed partial class MonitorPagesTests
 
         await page.Locator("#monitors a").First.ClickAsync();
         await Expect(page.Locator("#status h2")).ToHaveTextAsync("Fail");
-        await Expect(page.Locator(".limit-chart")).ToHaveCountAsync(3);
-        await Expect(page.Locator(".limit-chart").First.Locator(".gap")).ToHaveCountAsync(2);
+        await Expect(page.Locator("[data-chart=limit] svg")).ToHaveCountAsync(3);
+        await Expect(page.Locator("[data-chart=status] svg")).ToContainTextAsync("stale");
         await Expect(page.Locator("#alerts .badge").First).ToHaveTextAsync("not delivered");
         await _site.AssertHealthyAsync(page, $"monitor-{width}-{scheme}");
 
@@ -50,6 +50,7 @@ public sealed partial class MonitorPagesTests
         _monitors.IsDown = false;
         await RefreshAsync(page);
         await Expect(page.Locator("#status h2")).ToHaveTextAsync("Pass");
+        await Expect(page.Locator("chart-figure:not(:has(svg))")).ToHaveCountAsync(0);
     }
 
     [SkippableFact]

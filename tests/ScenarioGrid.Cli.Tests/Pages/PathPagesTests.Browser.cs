@@ -19,7 +19,7 @@ public sealed partial class PathPagesTests
         await Expect(heading).ToContainTextAsync("the worst of 16");
         await Expect(page.Locator(".timeline")).ToContainTextAsync("vaults: bad debt");
         await Expect(page.Locator(".timeline")).ToContainTextAsync("price jump on eth");
-        await Expect(page.Locator("figure svg path").Nth(10)).ToBeAttachedAsync();
+        await Expect(page.Locator("chart-figure svg path").Nth(10)).ToBeAttachedAsync();
 
         var tableToggle = page.Locator("figure summary");
         await tableToggle.ClickAsync();

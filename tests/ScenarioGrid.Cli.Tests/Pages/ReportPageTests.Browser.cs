@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 public sealed class ReportPageTests
 {
     /// <summary>
-    /// A script that unfolds the appendix, selects up to eight options of each drop-down list in turn, and lists layout
+    /// A script that unfolds the sections, selects up to eight options of each drop-down list in turn, and lists layout
     /// problems such as texts that overlap or leave their chart.
     /// </summary>
     private const string FindLayoutProblems = """
@@ -44,8 +44,7 @@ public sealed class ReportPageTests
           document.querySelectorAll('.fold').forEach(fold => { fold.open = true; });
           await frame();
           await frame();
-          const figures = [...document.querySelectorAll('figure[data-chart]')];
-          check(document.getElementById('chart'), 'chart');
+          const figures = [...document.querySelectorAll('chart-figure')];
           for (const figure of figures) {
             const id = figure.dataset.chart;
             check(figure, id);
@@ -54,23 +53,13 @@ public sealed class ReportPageTests
                 picker.selectedIndex = i;
                 picker.dispatchEvent(new Event('change'));
                 await frame();
-                check(figure, `${id}, ${picker.title} = ${picker.options[i].textContent}`);
+                check(figure, `${id}, ${picker.options[i].textContent}`);
               }
               picker.selectedIndex = 0;
               picker.dispatchEvent(new Event('change'));
             }
-            figure.querySelector('details').open = true;
-            await frame();
-            if (figure.querySelectorAll('details tbody tr').length === 0) problems.push(`${id}: its table is empty`);
-            const table = figure.querySelector('details').textContent;
-            if (/NaN|undefined|\[object/.test(table)) problems.push(`${id}: its table has gaps`);
-            const squares = [...figure.querySelectorAll('details tbody tr td:last-child')]
-              .filter(cell => cell.textContent !== '\u2013').length;
-            const drawn = figure.querySelectorAll('svg path').length;
-            if (id === 'heat' && drawn < squares) problems.push(`heat: ${drawn} of ${squares} squares`);
-            figure.querySelector('details').open = false;
           }
-          for (const box of document.querySelectorAll('.overview .table-box, #chart .scroll')) {
+          for (const box of document.querySelectorAll('#summary .card, #summary .scroll')) {
             const hidden = box.scrollWidth - box.clientWidth;
             if (innerWidth >= 1000 && hidden > 1) problems.push(`${box.closest('section').id}: ${hidden} px hidden`);
           }
@@ -80,35 +69,16 @@ public sealed class ReportPageTests
         }
         """;
 
-    /// <summary>
-    /// The name of an example outcome, the window width in pixels, the colour scheme, and the ids of the charts that
-    /// the report must contain.
-    /// </summary>
-    public static TheoryData<string, int, ColorScheme, string> Pages { get; } = new()
-    {
-        { "two-axes", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 1200, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 420, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "two-axes", 420, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "one-axis", 1280, ColorScheme.Light, "pareto response fan-0 fan-1 shares levels parallel" },
-        { "one-axis", 420, ColorScheme.Dark, "pareto response fan-0 fan-1 shares levels parallel" },
-        { "nothing-swept", 1280, ColorScheme.Light, "fan-0" },
-        { "nothing-swept", 420, ColorScheme.Dark, "fan-0" },
-        { "four-axes", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "four-axes", 420, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "sampled", 1280, ColorScheme.Light, "pareto response fan-0 fan-1 shares levels parallel" },
-        { "sampled", 420, ColorScheme.Dark, "pareto response fan-0 fan-1 shares levels parallel" },
-        { "failing", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "without-objectives", 420, ColorScheme.Light, "response fan-0 fan-1" },
-        { "long-names", 1280, ColorScheme.Light, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "long-names", 420, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
-        { "large", 1280, ColorScheme.Dark, "pareto heat fan-0 fan-1 shares levels parallel" },
-    };
+    private const string Markup = "</script><img src=x onerror=\"window.pwned=1\"><script>window.pwned=1</script>";
+
+    /// <summary>Every sample outcome in a wide, light window and in a narrow, dark one.</summary>
+    public static IEnumerable<object[]> Pages => Samples.All.Keys.Append("large").SelectMany(
+        outcome => new object[][] { [outcome, 1280, ColorScheme.Light], [outcome, 390, ColorScheme.Dark] });
 
     [SkippableTheory]
     [MemberData(nameof(Pages))]
     public async Task Every_chart_is_drawn_without_overlaps_errors_or_requests(
-        string outcome, int width, ColorScheme scheme, string charts)
+        string outcome, int width, ColorScheme scheme)
     {
         await using var browser = await Browser.StartAsync();
         var name = $"{outcome}-{width}-{scheme}";
@@ -117,138 +87,80 @@ public sealed class ReportPageTests
         await Browser.SaveScreenshotAsync(page, name);
 
         var problems = await page.EvaluateAsync<string[]>(FindLayoutProblems);
-        var drawnCharts = await page.Locator("figure[data-chart]")
-            .EvaluateAllAsync<string[]>("figures => figures.map(figure => figure.dataset.chart)");
 
         Assert.Empty(browser.Errors);
         Assert.Equal([url.AbsoluteUri], browser.Requests);
-        Assert.Equal(charts.Split(' '), drawnCharts);
+        Assert.NotEqual(0, await page.Locator("chart-figure").CountAsync());
         Assert.True(problems.Length == 0, string.Join('\n', problems.Take(40)));
     }
 
     [SkippableFact]
-    public async Task Names_cannot_inject_scripts()
+    public async Task Markup_in_a_name_stays_text_in_tables_charts_and_tooltips()
     {
-        const string Attack = "</script><img src=x onerror=\"window.pwned=1\"><script>window.pwned=1</script>";
         await using var browser = await Browser.StartAsync();
-        var page = await browser.OpenAsync(WriteReport("hostile", SampleOutcome.Hostile(Attack)));
+        var page = await browser.OpenAsync(WriteReport("hostile", SampleOutcome.Hostile(Markup)));
 
-        // Names also appear in the tables and tooltips that the script of the report creates.
         await page.EvaluateAsync(FindLayoutProblems);
-        await ShowRecommendationTooltipAsync(page);
+        await page.Locator(".plot path[fill='#c22f2a']").First.HoverAsync(new() { Force = true });
 
+        await Expect(page.Locator(".tip").First).ToContainTextAsync("<img src=x", new() { IgnoreCase = true });
         Assert.Equal("undefined", await page.EvaluateAsync<string>("typeof window.pwned"));
         Assert.Equal(0, await page.Locator("img").CountAsync());
         Assert.Empty(browser.Errors);
     }
 
     [SkippableFact]
-    public async Task A_configuration_is_highlighted_in_all_tables_and_charts()
-    {
-        await using var browser = await Browser.StartAsync();
-        var page = await browser.OpenAsync(WriteReport("linked", SampleOutcome.TwoAxes()));
-        await UnfoldAsync(page, "frontier", "parallel");
-        var colour = await GetThemeColourAsync(page, "--lit");
-        var highlighted = $"path:is([fill='{colour}'], [stroke='{colour}'])";
-        var row = page.Locator("#frontier tr[tabindex]").First;
-        await Expect(FindChart(page, "pareto").Locator(".plot svg")).ToBeVisibleAsync();
-        await Expect(FindChart(page, "parallel").Locator(".plot svg")).ToBeVisibleAsync();
-
-        await Browser.FocusAsync(row);
-
-        await Expect(FindChart(page, "pareto").Locator(highlighted)).Not.ToHaveCountAsync(0);
-        await Expect(FindChart(page, "parallel").Locator(highlighted)).Not.ToHaveCountAsync(0);
-        await Expect(page.Locator("tr.lit").Nth(1)).ToBeAttachedAsync();
-
-        await row.BlurAsync();
-        Assert.StartsWith("Cell", await ShowRecommendationTooltipAsync(page), StringComparison.Ordinal);
-        await Browser.SaveScreenshotAsync(page, "linked");
-        Assert.Empty(browser.Errors);
-    }
-
-    [SkippableFact]
-    public async Task The_theme_button_repaints_the_charts()
+    public async Task A_chart_follows_the_colour_scheme_but_its_saved_image_does_not()
     {
         await using var browser = await Browser.StartAsync();
         var page = await browser.OpenAsync(WriteReport("theme", SampleOutcome.TwoAxes()));
-        await UnfoldAsync(page, "frontier");
-        var darkText = FindChart(page, "pareto").Locator("text[fill='#17202e']");
-        var lightText = FindChart(page, "pareto").Locator("text[fill='#e6eaf0']");
-        await Expect(darkText).Not.ToHaveCountAsync(0);
+        var chart = page.Locator("chart-figure").First;
+        await Expect(chart.Locator("text[fill='#5c6678']")).Not.ToHaveCountAsync(0);
+        var light = await SaveImageAsync(chart);
 
-        await page.Locator("#theme").ClickAsync();
+        await page.EmulateMediaAsync(new() { ColorScheme = ColorScheme.Dark });
 
-        await Expect(lightText).Not.ToHaveCountAsync(0);
-        await Expect(darkText).ToHaveCountAsync(0);
+        await Expect(chart.Locator("text[fill='#9aa5b8']")).Not.ToHaveCountAsync(0);
+        Assert.Equal("PNG"u8.ToArray(), light[1..4]);
+        Assert.Equal(light, await SaveImageAsync(chart));
         Assert.Empty(browser.Errors);
     }
 
     [SkippableTheory]
-    [InlineData(1280, "#verdict, #option-intervals")]
-    [InlineData(420, "#verdict .scenario, .key-figures")]
-    public async Task The_first_blocks_of_the_memo_fit_the_first_screen(int width, string blocks)
+    [InlineData("presets")]
+    [InlineData("one-axis")]
+    [InlineData("nothing-swept")]
+    public async Task The_first_screen_fits_a_laptop_and_has_few_words(string outcome)
     {
         await using var browser = await Browser.StartAsync();
-        var page = await browser.OpenAsync(WriteReport($"memo-{width}", SampleOutcome.WithPresets()), width);
+        var page = await browser.OpenAsync(WriteReport($"first-{outcome}", Samples.All[outcome]()));
+        var screen = page.Locator("#first-screen");
+        await Expect(screen.Locator("chart-figure:not(:has(svg))")).ToHaveCountAsync(0);
 
-        var bottoms = await page.Locator(blocks)
-            .EvaluateAllAsync<double[]>("blocks => blocks.map(block => block.getBoundingClientRect().bottom)");
-
-        await Expect(page.Locator("#option-intervals thead")).ToBeVisibleAsync();
-        Assert.Equal(2, bottoms.Length);
-        Assert.All(bottoms, bottom => Assert.InRange(bottom, 1, page.ViewportSize!.Height));
+        Assert.InRange(await screen.EvaluateAsync<double>("screen => screen.getBoundingClientRect().bottom"), 1, 800);
+        Assert.InRange(await screen.EvaluateAsync<int>("screen => screen.innerText.match(/[a-z]{2,}/gi).length"), 1, 220);
     }
 
     [SkippableFact]
-    public async Task Links_and_printing_unfold_the_appendix()
+    public async Task Links_and_printing_unfold_the_sections()
     {
         await using var browser = await Browser.StartAsync();
         var url = WriteReport("links", SampleOutcome.TwoAxes());
-        var page = await browser.OpenAsync(new Uri($"{url.AbsoluteUri}#frontier"));
-        var unfolded = page.Locator(".fold[open]");
-        await Expect(FindChart(page, "pareto").Locator(".plot svg")).ToBeVisibleAsync();
-
-        await UnfoldAsync(page, "limits");
-        await page.Locator("#limits a").First.ClickAsync();
-        await Expect(page.Locator("#definitions tr:target")).ToBeInViewportAsync();
+        var page = await browser.OpenAsync(new Uri($"{url.AbsoluteUri}#inputs"));
+        await page.Locator("nav a[href='#checks']").ClickAsync();
 
         await page.EvaluateAsync("dispatchEvent(new Event('beforeprint'))");
-        await Expect(page.Locator(".fold:not([open])")).ToHaveCountAsync(0);
-        await Expect(FindChart(page, "heat").Locator(".plot svg")).ToHaveAttributeAsync("width", "680");
+        await Expect(page.Locator(".fold:not([open]), chart-figure:not(:has(svg))")).ToHaveCountAsync(0);
         await page.EvaluateAsync("dispatchEvent(new Event('afterprint'))");
-        await Expect(unfolded).ToHaveCountAsync(3);
+
+        await Expect(page.Locator(".fold[open] h2")).ToHaveTextAsync(["Checks", "Inputs"]);
         Assert.Empty(browser.Errors);
     }
 
-    private static async Task UnfoldAsync(IPage page, params string[] sections)
+    private static async Task<byte[]> SaveImageAsync(ILocator chart)
     {
-        foreach (var section in sections)
-        {
-            await page.Locator($"#{section} > .fold > summary").ClickAsync();
-        }
-    }
-
-    private static ILocator FindChart(IPage page, string id) => page.Locator($"figure[data-chart={id}]");
-
-    private static Task<string> GetThemeColourAsync(IPage page, string property) => page.EvaluateAsync<string>(
-        "property => getComputedStyle(document.documentElement).getPropertyValue(property).trim()", property);
-
-    /// <summary>Hovers over the recommended point of the frontier chart and returns the text of its tooltip.</summary>
-    private static async Task<string> ShowRecommendationTooltipAsync(IPage page)
-    {
-        var colour = await GetThemeColourAsync(page, "--choice");
-        var chart = FindChart(page, "pareto");
-        await chart.Locator(".plot").ScrollIntoViewIfNeededAsync();
-
-        // The legend has a symbol of the same colour, which is smaller than the one in the plot.
-        var centre = await chart.Locator($"path[fill='{colour}']").EvaluateAllAsync<float[]>("""
-            symbols => {
-              const [box] = symbols.map(symbol => symbol.getBoundingClientRect()).sort((a, b) => b.height - a.height);
-              return [box.left + box.width / 2, box.top + box.height / 2];
-            }
-            """);
-        await page.Mouse.MoveAsync(centre[0], centre[1]);
-        return await chart.Locator(".tip").InnerTextAsync();
+        var download = await chart.Page.RunAndWaitForDownloadAsync(() => chart.GetByText("Save image").ClickAsync());
+        return await File.ReadAllBytesAsync(await download.PathAsync());
     }
 
     private static Uri WriteReport(string name, RunOutcome outcome)

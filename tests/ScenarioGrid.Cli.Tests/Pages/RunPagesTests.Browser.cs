@@ -31,7 +31,7 @@ public sealed partial class RunPagesTests
 
         await Expect(page.Locator("main")).ToContainTextAsync("completed");
         await page.WaitForFunctionAsync("time => frames[0].performance.timeOrigin > time", firstLoadTime);
-        await Expect(page.FrameLocator("iframe").Locator("#chart svg")).ToBeVisibleAsync();
+        await Expect(page.FrameLocator("iframe").Locator("#first-screen")).ToBeVisibleAsync();
         await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
     }
 
@@ -55,7 +55,7 @@ public sealed partial class RunPagesTests
         File.Copy(Path.Combine(small.Run, "decision.bin"), Path.Combine(run.FullPath, "decision.bin"));
         run.End("completed", 1);
 
-        await Expect(page.FrameLocator("iframe").Locator("#chart svg")).ToBeVisibleAsync();
+        await Expect(page.FrameLocator("iframe").Locator("#first-screen")).ToBeVisibleAsync();
     }
 
     [SkippableFact]

@@ -9,7 +9,7 @@ public class RunCommandTests(SmallRun run)
     [Fact]
     public void A_run_leaves_results_checks_and_every_report() => Assert.Equal(
         [
-            "campaign.yaml", "cells.csv", "chart.png", "chart.svg", "checks.json", "decision.bin", "manifest.json",
+            "campaign.yaml", "cells.csv", "checks.json", "decision.bin", "manifest.json",
             "report.html", "report.json", "summary.md",
         ],
         Directory.GetFiles(run.Run).Select(f => Path.GetFileName(f)).Order(StringComparer.Ordinal));
