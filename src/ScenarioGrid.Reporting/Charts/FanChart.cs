@@ -14,25 +14,25 @@ internal static class FanChart
 
     private static readonly string[] Bands = ["1 to 99%", "5 to 95%", "25 to 75%"];
 
-    /// <summary>Creates a chart of the limited measures for each recorded configuration, and one of service.</summary>
-    public static IEnumerable<Chart> Create(ReportData data, Func<long, string> describe)
+    /// <summary>Creates the chart of a configuration, or returns null if nothing was recorded for it.</summary>
+    /// <remarks>It shows the measures that have a limit or, if none of those was recorded, all.</remarks>
+    public static Chart? Create(ReportData data, long cell, string title)
     {
+        var recorded = data.Outcome.Series.Where(series => series.Cell == cell).ToList();
         var limitedNames = data.Campaign.Limits.Select(limit => data.Campaign.Measures[limit.Measure].Name);
-        var limited = data.Outcome.Series.Where(series => limitedNames.Contains(series.Measure)).ToList();
-        var shown = limited.Count > 0 ? limited : data.Outcome.Series;
-        var caption = $"Median, and the middle 50, 90 and 98% of {DiagnosticReruns.GetPathCount(data.Campaign)} paths.";
-        foreach (var (index, group) in shown.GroupBy(series => series.Cell).Index())
-        {
-            var plots = group.Select(series => CreatePlot(data, series));
-            yield return new Chart($"fan-{index}", describe(group.Key), caption, [.. plots]);
-        }
-
-        if (data.Outcome.Service is { } service)
-        {
-            yield return new Chart(
-                "service", "Service of the whole system", caption, [CreatePlot(data, service.Series)]);
-        }
+        var limited = recorded.FindAll(series => limitedNames.Contains(series.Measure));
+        var changingFirst = (limited.Count > 0 ? limited : recorded).OrderBy(s => s.Quantiles[^1].Distinct().Count() == 1);
+        var plots = changingFirst.Select(series => CreatePlot(data, series));
+        return recorded.Count == 0 ? null : new Chart($"over-time-{cell}", title, GetCaption(data), [.. plots]);
     }
+
+    /// <summary>Creates the chart of the service level, or returns null if it was not recorded.</summary>
+    public static Chart? CreateService(ReportData data) => data.Outcome.Service is { } service
+        ? new Chart("service", "Service of the whole system", GetCaption(data), [CreatePlot(data, service.Series)])
+        : null;
+
+    private static string GetCaption(ReportData data) =>
+        $"Median, and the middle 50, 90 and 98% of {DiagnosticReruns.GetPathCount(data.Campaign)} paths.";
 
     private static CartesianPlot CreatePlot(ReportData data, CellSeries series)
     {

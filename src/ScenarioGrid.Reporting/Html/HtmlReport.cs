@@ -1,7 +1,9 @@
 using System.Globalization;
-using System.Text;
+using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Html.Sections;
+using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html;
@@ -21,8 +23,18 @@ internal sealed class HtmlReport : ReportFormat
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         try
         {
-            var view = new ReportView(data);
-            to.Write(Encoding.UTF8.GetBytes(ComponentRenderer.Render<ReportDocument, IDocumentView>(view)));
+            var summary = RunSummary.Create(data);
+            var screen = new SummaryScreen(summary);
+            var sweep = summary.Reported is { } reported ? new PlottedSweep(summary, reported.Configuration) : null;
+            var document = new HtmlDocument
+            {
+                Name = summary.Campaign,
+                Facts = screen.Scope,
+                EngineVersion = summary.Provenance.Engine,
+                Summary = new SummaryView(data, screen, sweep),
+                Sections = new EvidenceSections(data, screen, sweep).Create(),
+            };
+            document.Write(to);
         }
         finally
         {

@@ -264,7 +264,8 @@
       const labelWidth = (width - 90) / plot.x.categories.length - 6;
       Object.assign(xAxis.axisLabel, { interval: 0, width: labelWidth, overflow: 'break' });
     }
-    const names = plot.series.filter(series => series.isLabelled).map(series => measureText(series.name, 600) + 16);
+    const names = plot.series.filter(series => series.isLabelled && series.colour !== 'faint')
+      .map(series => measureText(series.name, 600) + 16);
     const right = Math.max(16, ...names.filter(nameWidth => nameWidth < width / 3));
     const bottom = (plot.hasLegend ? 24 : 0) + (plot.x.name ? 18 : 0);
     const textStyle = { color: colours.muted, fontSize };

@@ -1,0 +1,104 @@
+using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The six sections of the report that follow its summary.</summary>
+internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, PlottedSweep? sweep)
+{
+    private const int MaxErrors = 50;
+
+    /// <summary>The number of swept parameters that the pictures of the first screen can show together.</summary>
+    private const int MaxPicturedParameters = 2;
+
+    private readonly EvidenceBlocks _evidence = new(data);
+
+    public ReportSection[] Create() =>
+    [
+        CreateConfigurations(),
+        new("exposure", "Exposure") { Blocks = _evidence.Exposure() },
+        CreateOverTime(),
+        CreateChecks(),
+        new InputsSection(data).Create(),
+        CreateReproduce(),
+    ];
+
+    private static MemoTable CreateServiceTable(ServiceCurve curve)
+    {
+        string[] CreateRow(string name, ServiceLoss loss) =>
+        [
+            name,
+            Figures.Format(loss.LowestLevel, Fraction.Info, curve.FullService),
+            Figures.Format(loss.DegradedSeconds, Second.Info),
+            double.IsFinite(loss.RecoverySeconds) ? Figures.Format(loss.RecoverySeconds, Second.Info) : "not recovered",
+        ];
+
+        var full = Figures.FormatExact(curve.FullService, Fraction.Info);
+        return new MemoTable(
+            curve.WeakestInstance is { } weakest ? $"Service, which is lowest in {weakest}" : "Service",
+            ["Path", "Lowest service level", $"Time below {full}", "Recovery time"],
+            [CreateRow("Median", curve.Median), CreateRow("95th percentile", curve.Tail)]);
+    }
+
+    private ReportSection CreateConfigurations()
+    {
+        Chart?[] charts = sweep is not null && data.Outcome.Grid.SweptAxes.Count > MaxPicturedParameters
+            ? [ParallelChart.Create(sweep), SensitivityChart.Create(data)]
+            : [];
+        MemoBlock[] results =
+            [SummaryTables.Limits(screen), SummaryTables.Cases(screen.Summary), SummaryTables.Configurations(screen.Summary)];
+        return new ReportSection("configurations", "Configurations")
+        {
+            Note = "The files report.json and cells.csv contain every configuration.",
+            Charts = [.. charts.OfType<Chart>()],
+            Blocks = [.. results, .. _evidence.Specification(), CostTables.Create(data)],
+        };
+    }
+
+    private ReportSection CreateOverTime()
+    {
+        var cells = data.Outcome.Series.Select(series => series.Cell).Distinct();
+        string Name(long cell) => sweep?.FindRole(cell) ?? data.FormatSettings(data.Outcome.Grid.Settings(cell));
+        var charts = cells.Select(cell => FanChart.Create(data, cell, Name(cell))).Append(FanChart.CreateService(data));
+        return new ReportSection("over-time", "Over time")
+        {
+            Charts = [.. charts.OfType<Chart>()],
+            Tables = data.Outcome.Service is { } service ? [CreateServiceTable(service)] : [],
+        };
+    }
+
+    private ReportSection CreateChecks()
+    {
+        var failed = data.Frontier.Failed;
+        var rows = failed.Take(MaxErrors).Select(result =>
+            new[] { $"{result.Cell}", data.FormatSettings(data.Outcome.Grid.Settings(result.Cell)), result.Error! });
+        var errors = new MemoTable(
+            $"Errors ({rows.Count()} of {failed.Count})", ["Configuration", "Values", "Error"], rows, textColumns: 3);
+        var timeStep = new MemoBlock(
+            "time-step", "Time step, on a separate sample", [.. TimeStepText.GetTables(data.Campaign, data.Assessment)], []);
+        return new ReportSection("checks", "Checks")
+        {
+            Tables = [errors],
+            Blocks = [SummaryTables.Findings(screen.Summary), .. _evidence.Checks(), timeStep],
+        };
+    }
+
+    private ReportSection CreateReproduce()
+    {
+        var run = screen.Summary.Provenance;
+        MemoNote[] identity = [new("Input hash", run.InputHash), new("Result hash", run.ResultHash), new("Machine", run.Machine)];
+        var file = new MemoNote("campaign.yaml", "") { Command = data.Campaign.Text };
+        return new ReportSection("reproduce", "Reproduce")
+        {
+            Note = "Intervals cover sampling error, but not errors of the model. "
+                + "The same input, seed and engine give the same results on any machine and with any number of silos.",
+            Blocks = [_evidence.Reproduce() with { Title = "Method" }],
+            Details = [new MemoBlock("campaign", "Campaign file and full hashes", [], [.. identity, file])],
+        };
+    }
+}

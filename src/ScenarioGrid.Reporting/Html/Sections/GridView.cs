@@ -1,0 +1,94 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Overview;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>A table of coloured squares: the configurations by two parameters, or the limits by case.</summary>
+public sealed record GridView(
+    string Title, string Caption, IReadOnlyList<string> Columns, IReadOnlyList<GridView.Row> Rows)
+{
+    private const int MaxRows = 5;
+    private const int MaxColumns = 4;
+    private const int MaxLimits = 2;
+
+    public string RowTitle { get; private init; } = "";
+
+    public string ColumnTitle { get; private init; } = "";
+
+    /// <summary>Tabulates the configurations around the reported one. It needs two swept parameters.</summary>
+    internal static GridView? FromConfigurations(PlottedSweep sweep)
+    {
+        if (sweep is not { Axes: [var down, var across, ..], Metrics: [var first, ..] })
+        {
+            return null;
+        }
+
+        var summary = sweep.Summary;
+        var goal = summary.Objectives.FirstOrDefault(objective => objective.IsHigherBetter is not null);
+        var shown = sweep.Metrics.FirstOrDefault(plotted => plotted.Metric.Label == goal?.Label) ?? first;
+        var columns = sweep.GetNeighbours(across, MaxColumns);
+        Row CreateRow(ConfigurationSummary through)
+        {
+            var line = sweep.GetLine(through, across);
+            var found = columns.Select(column => line.Find(c => c.Settings[across] == column.Settings[across]));
+            return new Row(sweep.FormatValue(through, down), [.. found.Select(c => CreateSquare(sweep, shown, c))]);
+        }
+
+        Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
+        var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
+        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 0 ? ". ✗ names the breached limit." : ".");
+        return new GridView(shown.Metric.Label, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
+        {
+            RowTitle = summary.Parameters[down].Label,
+            ColumnTitle = summary.Parameters[across].Label,
+        };
+    }
+
+    /// <summary>Tabulates the tightest limits that differ by case, worst case first. It needs such a limit.</summary>
+    internal static GridView? FromCases(PlottedSweep sweep)
+    {
+        var byCase = sweep.Reported.LimitsByCase;
+        var limits = sweep.Summary.TightestFirst
+            .Where(limit => byCase[limit].DistinctBy(reading => reading.Value).Count() > 1).Take(MaxLimits).ToList();
+        var readings = limits.SelectMany(limit => byCase[limit]).OrderBy(reading => reading.Slack);
+        static string Name(Reading reading) => reading.StressCaseLabel ?? "Scenario";
+        var cases = readings.Select(Name).Distinct().ToList();
+        if (cases.Count < 2)
+        {
+            return null;
+        }
+
+        Square Read(int limit, string name) => byCase[limit].Where(r => Name(r) == name).MinBy(r => r.Slack) is { } worst
+            ? new Square(ReadingText.Format(sweep.Summary.Limits[limit], worst), Tooltip: ReadingText.NameCase(worst))
+            : new Square("–");
+        var rows = cases.Take(MaxRows).Select(name => new Row(name, [.. limits.Select(limit => Read(limit, name))]));
+        var caption = cases.Count > MaxRows ? $"The worst {MaxRows} of {cases.Count}." : "Worst first.";
+        return new GridView("Stress cases", caption, [.. limits.Select(i => sweep.Summary.Limits[i].Label)], [.. rows]);
+    }
+
+    private static Square CreateSquare(PlottedSweep sweep, PlottedMetric shown, ConfigurationSummary? configuration)
+    {
+        if (configuration is null)
+        {
+            return new Square("–");
+        }
+
+        var verdict = PlottedSweep.GetVerdict(configuration);
+        var remark = configuration.BindingLimit switch
+        {
+            null => "",
+            { } limit when verdict == Verdict.Fail => sweep.GetShortName(sweep.Summary.Limits[limit]),
+            _ => ReadingText.Describe(configuration.Reason),
+        };
+        var figure = ReadingText.FormatValue(shown.Metric, shown.Read(configuration) with { Mark = null });
+        var value = new MemoValue(figure, verdict) { IsTested = configuration == sweep.Reported };
+        var tooltip = string.Join('\n', sweep.Describe(configuration));
+        return new Square(value, $"{ReadingText.GetSymbol(verdict)} {remark}".Trim(), tooltip);
+    }
+
+    public sealed record Row(string Label, IReadOnlyList<Square> Squares);
+
+    public sealed record Square(MemoValue Value, string Remark = "", string? Tooltip = null);
+}

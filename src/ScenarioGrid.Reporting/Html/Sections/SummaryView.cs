@@ -1,0 +1,119 @@
+using Microsoft.AspNetCore.Components;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Html.Components;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Html.Sections;
+
+/// <summary>The selection of the rows and pictures that fit the first screen of the report.</summary>
+public sealed class SummaryView
+{
+    internal const int MaxStresses = 5;
+
+    private const int MaxObjectives = 2;
+    private const int MaxHeadlineLength = 95;
+
+    /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
+    private const int FindingsLength = 300;
+
+    /// <summary>The number of losing instances from which their picture precedes the configurations.</summary>
+    private const int WideSpread = 3;
+
+    internal SummaryView(ReportData data, SummaryScreen screen, PlottedSweep? sweep)
+    {
+        Screen = screen;
+        Rows = [.. screen.Rows.Take(screen.Summary.Limits.Count + MaxObjectives)];
+        if (sweep is not null)
+        {
+            // A stress map needs half of the width.
+            var pictures = ListPictures(data, sweep).OfType<RenderFragment>().ToList();
+            var count = IsSingle(sweep) && data.Outcome.Map is not null ? 2 : 3;
+            Pictures = [.. pictures.Take(count)];
+            FurtherPictures = [.. pictures.Skip(count)];
+        }
+    }
+
+    public SummaryScreen Screen { get; }
+
+    /// <summary>Every limit, and the first objectives.</summary>
+    public IReadOnlyList<MetricRow> Rows { get; }
+
+    public IReadOnlyList<RenderFragment> Pictures { get; } = [];
+
+    /// <summary>The pictures below the first screen.</summary>
+    public IReadOnlyList<RenderFragment> FurtherPictures { get; } = [];
+
+    public bool HasLongHeadline => Screen.Title.Length > MaxHeadlineLength;
+
+    /// <summary>The words before the values, or null if the values are the advice or the proposal.</summary>
+    public string? Lead => Screen switch
+    {
+        { Headline: [] } => Screen.Summary.Campaign,
+        { Summary.Reported.Role: CellRole.Recommended or CellRole.Proposed } => null,
+        _ => $"{Screen.Action}:",
+    };
+
+    public int ReportedColumn => Screen.Summary.Columns.TakeWhile(column => column != Screen.Summary.Reported).Count();
+
+    /// <summary>The rows of findings and checks, each with the number of items that it leaves out.</summary>
+    public IEnumerable<(LabelledRow Row, int Omitted)> Findings
+    {
+        get
+        {
+            var rows = Screen.Findings;
+            var room = FindingsLength - rows.Sum(row => row.Items[0].Text.Length);
+            foreach (var row in rows)
+            {
+                var count = 1;
+                while (count < row.Items.Count && row.Items[count].Text.Length <= room)
+                {
+                    room -= row.Items[count].Text.Length;
+                    count++;
+                }
+
+                yield return (row with { Items = [.. row.Items.Take(count)] }, row.Items.Count - count);
+            }
+
+            if (Screen.Checks.Items.Count > 0)
+            {
+                yield return (Screen.Checks, 0);
+            }
+        }
+    }
+
+    /// <summary>Returns true if the run judges one given configuration instead of choosing among several.</summary>
+    private static bool IsSingle(PlottedSweep sweep) =>
+        sweep.Summary.Reported?.Role is CellRole.Proposed or CellRole.Scenario || sweep.All.Count == 1;
+
+    /// <summary>Returns the pictures, most important first. Those that do not apply are null.</summary>
+    private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep)
+    {
+        var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show);
+        var limits = Show(sweep is { Axes: [var axis, ..], Metrics.Count: > 0 }
+            ? new ParameterChart(sweep, axis).Create()
+            : null);
+        var grid = Show(GridView.FromConfigurations(sweep));
+        var spread = Show(SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings)));
+        var stresses = data.Outcome.Map is { } map
+            ? ComponentRenderer.CreateFragment<MapSection, MapPanel>(new MapPanel(data.Campaign, map))
+            : Show(GridView.FromCases(sweep));
+        if (IsSingle(sweep))
+        {
+            var lead = limits ?? Show(FanChart.Create(data, sweep.Reported.Cell, "Over time"));
+            return [lead, stresses, spread, .. tradeOffs, grid];
+        }
+
+        var charts = tradeOffs.Append(limits).ToList();
+        var isWide = sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count() >= WideSpread;
+        RenderFragment?[] overviews = isWide ? [spread, grid] : [grid, spread];
+        return [.. charts.Take(2), .. overviews, stresses, .. charts.Skip(2)];
+    }
+
+    private static RenderFragment? Show(Chart? chart) =>
+        chart is null ? null : ComponentRenderer.CreateFragment<ChartFigure, Chart>(chart);
+
+    private static RenderFragment? Show(GridView? grid) =>
+        grid is null ? null : ComponentRenderer.CreateFragment<GridPanel, GridView>(grid);
+}
