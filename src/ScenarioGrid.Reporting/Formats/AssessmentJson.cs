@@ -4,7 +4,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Statistics;
-using static ScenarioGrid.Reporting.Formats.JsonValues;
+using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 

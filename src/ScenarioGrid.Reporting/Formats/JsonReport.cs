@@ -10,7 +10,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
-using static ScenarioGrid.Reporting.Formats.JsonValues;
+using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 

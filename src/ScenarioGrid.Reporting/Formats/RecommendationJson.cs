@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
-using static ScenarioGrid.Reporting.Formats.JsonValues;
+using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 

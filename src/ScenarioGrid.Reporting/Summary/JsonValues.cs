@@ -2,9 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reporting.Formats;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>The conversions that all parts of report.json share.</summary>
 internal static class JsonValues

@@ -1,0 +1,221 @@
+using static ScenarioGrid.Reporting.Overview.FindingTopic;
+using static ScenarioGrid.Reporting.Overview.LabelledFinding;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Overview;
+
+/// <summary>The findings on how the reported configuration was chosen, and on what remains undecided.</summary>
+internal sealed class DecisionCaveats(
+    MemoContext context, RunSummary summary, EvaluatedCell cell, ConfigurationSummary reported)
+{
+    private readonly ReportData _data = context.Data;
+
+    public IEnumerable<LabelledFinding> List() => context.IsUnreliable
+        ? []
+        : [.. ExplainStatus(), .. ExplainLimits(), .. ForecastPaths(), .. ListAlternatives(), .. DescribeChange()];
+
+    private IEnumerable<LabelledFinding> ExplainStatus()
+    {
+        if (summary.Limits.Count == 0)
+        {
+            yield return Caveat("no-limits", Open, "No limits are set, so nothing can fail");
+        }
+
+        if (reported.Reason == CellReason.LowersRisk || (cell.IsRiskReduction && !_data.HoldsEveryCheck(cell)))
+        {
+            var basis = cell.Change is { HasOnlyExistingLoans: true } ? "Only existing loans are simulated." : "";
+            yield return Caveat("lowers-risk", Why, "The proposal lowers the risk, so it need not meet the limits", basis);
+        }
+
+        foreach (var limit in cell.InheritedLimits)
+        {
+            var text = $"{summary.Limits[limit].Label} is breached today, and the proposal adds little or nothing";
+            yield return Caveat("inherited-breach", Why, text, DescribeSource(context.Campaign.Limits[limit].Measure))
+                .About(summary.Limits[limit].Expression, cell.Index);
+        }
+
+        if (_data.GetVerdict(cell).Basis == CellReason.NotConfirmed)
+        {
+            const string Detail = "One of many alternatives can pass by chance.";
+            yield return Caveat("not-confirmed", Open, "Fresh paths do not confirm the result", Detail);
+        }
+
+        if (_data.Recommendation?.PrimaryObjective is { } primary && summary.Counts.Total > 1
+            && !double.IsFinite(reported.Objectives[primary].Value))
+        {
+            var goal = summary.Objectives[primary];
+            var text = $"{goal.Label} has no finite value, so it did not guide the choice";
+            const string Advice = "Remove the term that never ends, or measure it in a case in which it does.";
+            yield return Caveat("goal-not-finite", Open, text, advice: Advice).About(goal.Name, cell.Index);
+        }
+
+        foreach (var note in TimeStepText.GetWarnings(context.Campaign, _data.Assessment))
+        {
+            var topic = TimeStepText.FindReason(_data.Assessment) is null ? Warning : Background;
+            yield return Caveat("time-step-differs", topic, "A result may depend on the time step", note.Text, note.Advice);
+        }
+    }
+
+    /// <summary>Names the part of an inherited loss, such as a price factor, that accounts for most of it.</summary>
+    private string DescribeSource(int measure)
+    {
+        double GetMean(string name) => _data.GetValue(cell.Index, name, "mean") ?? 0;
+        var total = context.Campaign.Measures[measure].Name;
+        var parts = context.Campaign.Measures.Where(part => part.Name == $"{total}.{part.Port.Key}");
+        return parts.Where(part => GetMean(part.Name) > GetMean(total) / 2).ToList() is [var source]
+            ? $"That breach comes mostly from {source.Port.Key}, and needs a remedy of its own."
+            : "That breach needs a remedy of its own.";
+    }
+
+    private IEnumerable<LabelledFinding> ExplainLimits()
+    {
+        foreach (var index in summary.TightestFirst)
+        {
+            var limit = summary.Limits[index];
+            if (Explain(limit, context.Campaign.Limits[index], reported.Limits[index]) is { } finding)
+            {
+                yield return finding.About(limit.Expression, cell.Index).With("value", reported.Limits[index].Value);
+            }
+
+            if (limit.ReachedAt is var (axis, value))
+            {
+                var parameter = summary.Parameters[axis];
+                var name = summary.Parameters.Count > 1 ? $"{context.NameParameter(axis)} " : "";
+                yield return Caveat("limit-reached", LimitReached, $"At {name}{parameter.Format(value)}: {limit.Label}")
+                    .About(limit.Expression).With("value", value) with { Parent = parameter.Name };
+            }
+        }
+    }
+
+    private LabelledFinding? Explain(Metric limit, LimitSpec spec, Reading reading) => reading switch
+    {
+        { Source: ReadingSource.AfterHorizon, Mark: Verdict.Pass } =>
+            Caveat("later-loss", StillAtRisk, $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon"),
+        { IsInfinite: true } when context.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy => Caveat(
+            "figure-unbounded", Open, $"Nothing bounds the {limit.ShortLabel}", advice: $"{Prose.Capitalise(remedy)}."),
+        { Mark: not Verdict.Undecided } => null,
+        { Value: double.NaN } => Caveat("limit-without-data", Open, $"No path shows the {limit.ShortLabel}"),
+        _ when spec.CoversEveryPath() => Caveat(
+            "limit-on-extreme", Open, "No number of paths can confirm a maximum or a minimum",
+            advice: "Limit a percentile instead."),
+        { Value: 0 } => Caveat("rare-loss-possible", Open, "The paths cannot rule out a rare loss"),
+        _ => null,
+    };
+
+    private IEnumerable<LabelledFinding> ForecastPaths()
+    {
+        var judged = _data.Assessment.JudgesProposal ? [cell] : context.Cells;
+        var options = _data.Recommendation?.Options.Where(option => option.Kind == OptionKind.Undecided) ?? [];
+        foreach (var open in judged.Where(_data.IsInconclusive).Concat(options.Select(option => option.Cell)))
+        {
+            if (PathForecast.Compute(context.Campaign, open, _data.Results[open.Index]) is { } paths)
+            {
+                var isJudged = judged.Contains(open);
+                var subject = isJudged ? context.Name(open) : Name(open);
+                var note = MorePathsNote.Create(context.Campaign, paths, subject, context.RunFolder);
+                var topic = isJudged && !open.IsRiskReduction ? Open : Background;
+                var finding = Caveat("more-paths", topic, note.Label, advice: note.Text).With("paths", paths);
+                return [finding with { Cell = open.Index, Command = note.Command }];
+            }
+        }
+
+        return [];
+    }
+
+    private IEnumerable<LabelledFinding> ListAlternatives()
+    {
+        if (_data.Recommendation is not { } choice)
+        {
+            var open = _data.Cells.Where(other => !_data.HoldsEveryCheck(other) && !context.IsPartlyChecked(other));
+            if (summary.Limits.Count > 0 && open.MinBy(other => (!_data.HasBreach(other), other.Margin)) is { } worst
+                && worst.Index != cell.Index)
+            {
+                yield return DescribeOther("worst-circumstance", Warning, worst);
+            }
+
+            yield break;
+        }
+
+        foreach (var option in choice.Options.Where(option => option.Kind == OptionKind.Unconditional))
+        {
+            var text = $"Holds without that condition: {Name(option.Cell)}";
+            yield return Caveat("unconditional-alternative", Open, text).About(null, option.Cell.Index);
+        }
+
+        if (choice is { IsProposal: true } or { Action: RecommendedAction.None })
+        {
+            yield break;
+        }
+
+        // A breach in the sweep needs no explanation. Any other reason is stated once, for its best configuration.
+        var goal = new Goal(_data.Frontier.Objectives);
+        bool IsPreferred(EvaluatedCell other) => context.Campaign.SweptCap is { } cap
+            ? other.Settings[cap] > cell.Settings[cap]
+            : goal.IsClearlyBetter(other, cell);
+        var rivals = _data.Cells.Where(other => !other.IsStopped && other.Index != context.Current?.Index)
+            .Where(other => _data.GetVerdict(other).Reason is not (CellReason.Breach or CellReason.StressCase));
+        var better = rivals.Where(IsPreferred).OrderBy(goal.GetCost);
+        foreach (var other in better.DistinctBy(other => _data.GetVerdict(other).Reason))
+        {
+            yield return DescribeOther("passed-over", PassedOver, other);
+        }
+    }
+
+    /// <summary>States the reason of another configuration, with the figure that decides it.</summary>
+    private LabelledFinding DescribeOther(string code, FindingTopic topic, EvaluatedCell other)
+    {
+        var configuration = summary.Configurations.First(candidate => candidate.Cell == other.Index);
+        var objection = (other.HiddenLoss ?? other.FindReason(CaseOutcome.Conditional)) is { } found
+            ? new FindingTemplates(context, summary).Fill(found)
+            : null;
+        var reason = objection?.Text ?? ReadingText.Describe(configuration.Reason);
+        double? value = null;
+        if (configuration.BindingLimit is { } index && configuration.Limits[index] is { Mark: not Verdict.Pass } reading)
+        {
+            var limit = summary.Limits[index];
+            var place = SettingLabels.ToLowerCase(ReadingText.NameCase(reading));
+            reason = $"{limit.ShortLabel} {ReadingText.Format(limit, reading).Text}, {place}";
+            value = reading.Value;
+        }
+
+        var objectives = summary.Objectives.Zip(configuration.Objectives, (o, r) => $"{o.Label}: {o.Format(r.Value)}.");
+        var text = $"{Name(other)}: {SettingLabels.ToLowerCase(reason)}";
+        return Caveat(code, topic, text, objectives.FirstOrDefault(""), objection?.Advice ?? "")
+            .About(configuration.Reason.ToCode(), other.Index).With("value", value);
+    }
+
+    private IEnumerable<LabelledFinding> DescribeChange()
+    {
+        var costs = _data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index).ToList();
+        if (context.FormatChangeCost(cell) is { } amount)
+        {
+            var owners = context.Campaign.Instances.IntersectBy(costs.Select(cost => cost.Instance), spec => spec.Name);
+            var basis = owners.All(owner => owner.Inputs.Count == 0) ? "The positions are synthetic." : "";
+            var total = costs.Sum(cost => cost.Liquidatable);
+            var text = $"The change makes {amount} liquidatable at once";
+            yield return Caveat("change-cost", total > 0 ? Warning : Background, text, basis).With("liquidatable", total);
+        }
+
+        if (context.RecommendsChange && _data.Recommendation is { NextStepSettings: { } settings } choice)
+        {
+            var step = choice.NextStep;
+            var status = step is null ? "not simulated" : ReadingText.Describe(_data.GetVerdict(step).Reason);
+            var text = $"Step 1 of {choice.StepCount}: {Name(cell with { Settings = settings })} ({status})";
+            var cost = step is null ? null : context.FormatChangeCost(step);
+            yield return Caveat("next-step", Warning, text, cost is null ? "" : $"That step makes {cost} liquidatable.")
+                .About(null, step?.Index).With("steps", choice.StepCount);
+        }
+    }
+
+    private string Name(EvaluatedCell other) => string.Join(", ", MemoContext.GetDifferences(other, cell)
+        .Select(axis => $"{summary.Parameters[axis].Label} {summary.Parameters[axis].Format(other.Settings[axis])}"));
+}

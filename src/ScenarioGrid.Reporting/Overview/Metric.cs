@@ -1,0 +1,136 @@
+using System.Text.Json.Serialization;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
+
+namespace ScenarioGrid.Reporting.Overview;
+
+/// <summary>A limit, an objective or another figure that the summary compares.</summary>
+/// <param name="Name">The key of an objective, or else the measure with its statistic.</param>
+/// <param name="Label">The measure and its statistic, such as "Bad debt, VaR 95".</param>
+/// <param name="Goal">The side of the trade-off, or null if the measure declares none.</param>
+/// <param name="UnitInfo">The unit.</param>
+public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [property: JsonIgnore] UnitInfo UnitInfo)
+{
+    /// <summary>The limit or the objective as the campaign writes it.</summary>
+    public string Expression { get; init; } = "";
+
+    /// <summary>The measure without its statistic or case, such as "bad debt".</summary>
+    public string ShortLabel { get; init; } = Label;
+
+    /// <summary>The symbol of the base unit.</summary>
+    public string Unit => UnitInfo.Symbol;
+
+    public bool IsExact { get; init; }
+
+    /// <summary>The preferred direction, or null for a figure that is only reported.</summary>
+    public bool? IsHigherBetter { get; init; }
+
+    /// <summary>The bound, or null for a figure without a limit.</summary>
+    public double? Limit => Spec?.Limit;
+
+    /// <summary>The point at which an exact limit is reached, or null if no tested values enclose one.</summary>
+    public LimitBoundary? ReachedAt { get; init; }
+
+    private LimitSpec? Spec { get; init; }
+
+    /// <summary>Returns the limits of a campaign.</summary>
+    public static Metric[] FromLimits(Campaign campaign) =>
+        [.. campaign.Limits.Select(limit => Create(campaign, limit.Measure, limit.Statistic) with
+        {
+            Expression = limit.Text,
+            IsHigherBetter = !limit.IsUpper,
+            Spec = limit,
+        })];
+
+    /// <summary>Returns the objectives of a campaign.</summary>
+    public static Metric[] FromObjectives(Campaign campaign) =>
+        [.. campaign.Objectives.Select(objective => Create(campaign, objective.Measure, objective.Statistic) with
+        {
+            Name = objective.Axis,
+            Expression = objective.Text(campaign),
+            IsHigherBetter = objective.IsReportOnly ? null : objective.Maximise,
+        })];
+
+    /// <summary>Describes any statistic of a measure.</summary>
+    public static Metric Create(Campaign campaign, int measure, string statistic)
+    {
+        var spec = campaign.Measures[measure];
+        var name = spec.IsExact ? spec.Name : $"{spec.Name}.{statistic}";
+        var label = Criterion.GetLabel(campaign, measure, statistic);
+        return new Metric(name, label, campaign.GetGoal(measure), campaign.GetUnit(measure, statistic))
+        {
+            ShortLabel = spec.Port.DisplayName,
+            IsExact = spec.IsExact,
+        };
+    }
+
+    /// <summary>Compares an estimate with the limit, if there is one.</summary>
+    public Reading Read(Estimate estimate)
+    {
+        var value = estimate.Value switch
+        {
+            >= Figures.MinUnlimited => double.PositiveInfinity,
+            <= -Figures.MinUnlimited when IsExact => double.NaN,
+            var known => known,
+        };
+        var verdict = Spec?.Evaluate(estimate);
+        var reading = IsExact
+            ? new Reading(value, value, value, ReadingSource.Exact)
+            : new Reading(value, estimate.Low, estimate.High, ReadingSource.Simulation);
+        return reading with
+        {
+            Mark = verdict?.Verdict,
+            Margin = verdict?.Margin ?? 0,
+            Share = Spec is { IsUpper: true, Limit: > 0 } ? value / Limit : null,
+            Headroom = Spec?.AdverseSign * (Limit - value),
+        };
+    }
+
+    /// <summary>Formats a value, as in "$12M", without rounding it across the limit.</summary>
+    public string Format(double value)
+    {
+        double[] limits = Limit is { } limit ? [limit] : [];
+        return Figures.Compact(value switch
+        {
+            double.NaN => IsExact ? "unknown" : "not observed",
+            double.PositiveInfinity when UnitInfo == Second.Info => "never ends",
+            double.PositiveInfinity or double.NegativeInfinity => "unbounded",
+            _ when BookFigures.IsAssetUnit(UnitInfo) => BookFigures.Format(value, UnitInfo),
+            _ when IsExact => Figures.Format(value, UnitInfo, limits),
+            _ => Figures.FormatSampled(value, UnitInfo, limits),
+        });
+    }
+
+    /// <summary>Formats the 95 % interval, rounded outwards. It is empty for a figure that has none.</summary>
+    public string FormatInterval(Reading reading)
+    {
+        string Round(double end, bool isUpper) =>
+            Figures.Compact(Figures.FormatBound(end, UnitInfo, isUpper, Limit is { } limit ? [limit] : []));
+        return (reading.Low, reading.High) switch
+        {
+            _ when double.IsNaN(reading.Value) || reading.Low == reading.High => "",
+            _ when reading.Source is not (ReadingSource.Simulation or ReadingSource.Tactic) => "",
+            (double.NegativeInfinity or 0, double.PositiveInfinity) => "too few paths",
+            (double.NegativeInfinity, var high) => $"at most {Round(high, isUpper: true)}",
+            (var low, double.PositiveInfinity) => $"at least {Round(low, isUpper: false)}",
+            var (low, high) => Figures.Join(Round(low, isUpper: false), "to", Round(high, isUpper: true)),
+        };
+    }
+
+    /// <summary>Formats the limit. Only a lower limit has a sign.</summary>
+    public string FormatLimit() => Spec switch
+    {
+        null => "",
+        { IsUpper: true } => Figures.Compact(Figures.FormatExact(Spec.Limit, UnitInfo)),
+        _ => $"{Spec.Symbol} {Figures.Compact(Figures.FormatExact(Spec.Limit, UnitInfo))}",
+    };
+}
+
+/// <summary>The last value of a parameter at which an exact limit holds, with the others as reported.</summary>
+/// <param name="Parameter">The index of the parameter.</param>
+/// <param name="Value">The value in base units, rounded towards the side that holds.</param>
+public sealed record LimitBoundary(int Parameter, double Value);

@@ -1,0 +1,51 @@
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Memo;
+
+namespace ScenarioGrid.Reporting.Overview;
+
+/// <summary>The computation from which a <see cref="Reading"/> comes.</summary>
+public enum ReadingSource
+{
+    Simulation,
+    Exact,
+    Tactic,
+    AfterHorizon,
+    Peak,
+    Assumptions,
+    TimeStep,
+}
+
+/// <summary>The figure of a limit or an objective in one case, in base units.</summary>
+/// <param name="Value">The estimate. It is NaN if no path shows the measured event.</param>
+/// <param name="Low">The lower end of the 95 % interval.</param>
+/// <param name="High">The upper end of the 95 % interval.</param>
+/// <param name="Source">The computation.</param>
+public sealed record Reading(double Value, double Low, double High, ReadingSource Source)
+{
+    /// <summary>True for an endless wait or an unbounded amount, whose value is null in JSON.</summary>
+    public bool IsInfinite => double.IsPositiveInfinity(Value);
+
+    /// <summary>The comparison of the interval with the limit, or null if it shows nothing.</summary>
+    public Verdict? Mark { get; init; }
+
+    /// <summary>The value divided by the limit. It is null unless that is a positive upper limit.</summary>
+    public double? Share { get; init; }
+
+    /// <summary>The distance from the limit, which is negative for a breach.</summary>
+    public double? Headroom { get; init; }
+
+    /// <summary>The name of the stress case, or null for the scenario.</summary>
+    public string? StressCase { get; init; }
+
+    /// <summary>The label of the stress case, or null for the scenario.</summary>
+    public string? StressCaseLabel { get; init; }
+
+    /// <summary>True if stress cases were skipped, so that the worst case may be worse.</summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>The headroom relative to the limit.</summary>
+    internal double Margin { get; init; }
+
+    /// <summary>A key that is smaller for a worse mark, and then for less headroom.</summary>
+    internal (int Rank, double Margin) Slack => (MemoContext.Rank(Mark ?? Verdict.Pass), Margin);
+}

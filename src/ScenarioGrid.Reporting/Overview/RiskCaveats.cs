@@ -1,0 +1,159 @@
+using static ScenarioGrid.Reporting.Overview.FindingTopic;
+using static ScenarioGrid.Reporting.Overview.LabelledFinding;
+using System.Reflection;
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Overview;
+
+/// <summary>The findings on losses that remain in the reported configuration, and on the precision of figures.</summary>
+internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
+{
+    /// <summary>The share of the horizon by which downtime must rise to deserve a finding (assumed).</summary>
+    private const double MaterialDowntimeShare = 0.01;
+
+    /// <summary>The share of a stake by which a loss can differ from it and still count as total.</summary>
+    private const double StakeTolerance = 1e-3;
+
+    /// <summary>The number of parties whose largest uncovered loss is on the first screen.</summary>
+    private const int MaxBearers = 2;
+
+    private readonly ReportData _data = context.Data;
+    private readonly Campaign _campaign = context.Campaign;
+    private readonly ProposedChange? _change = ProposedChange.Find(context);
+
+    public IEnumerable<LabelledFinding> List()
+    {
+        var criteria = context.Limits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label).ToList();
+        var totalLosses = criteria.SelectMany(FindTotalLosses).DistinctBy(finding => finding.Text);
+        return [.. ListExposures(), .. totalLosses, .. ListDowntime(), .. ListUncovered(), .. criteria.SelectMany(Qualify)];
+    }
+
+    private static string Dollars(double? value) => Figures.Compact(Figures.FormatIfKnown(value, Usd.Info));
+
+    private IEnumerable<LabelledFinding> ListExposures()
+    {
+        var routes = _data.GetExposure(cell).Routes.Where(item => item.Route.Takes > 0);
+        if (routes.MaxBy(item => item.Route.Takes) is { Route: var route, Instance: var instance })
+        {
+            var text = $"{Dollars(route.Takes)} by {instance} {route.Name} ({RoutesBlock.FormatNeeds(route)})";
+            yield return Caveat("largest-route", StillAtRisk, text, "This is the largest listed theft before any shock.")
+                .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes);
+        }
+
+        foreach (var note in _change is null ? [] : new FillNotes(context, _change).DescribeDollarLoans())
+        {
+            yield return Caveat("riskier-loans", StillAtRisk, "New deposits could take riskier loans", note.Text);
+        }
+
+        var pegs = PeggedCollateral.Find(_campaign).Where(peg => !peg.HasFailureLimit).ToList();
+        foreach (var peg in pegs)
+        {
+            var failure = peg.Failure;
+            var topic = _change?.Concerns(failure.Factor) == false ? Background : StillAtRisk;
+            var detail = PegText.Describe(peg, namesLender: pegs.Exists(other => other.Lender != peg.Lender));
+            yield return Caveat("peg-failure", topic, $"{Dollars(failure.LossIfWorthless)} if {failure.Factor} fails", detail)
+                .About(failure.Factor).With("loss", failure.LossIfWorthless);
+        }
+    }
+
+    private IEnumerable<LabelledFinding> ListUncovered()
+    {
+        var losses = UncoveredLoss.Find(_data.Plan, _data, cell);
+        var largest = losses.DistinctBy(loss => loss.Bearer).Take(MaxBearers).ToList();
+        foreach (var loss in losses)
+        {
+            var text = $"{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} ({loss.Measure.Port.DisplayName})";
+            var detail = $"No limit covers {loss.Measure.Name}. This is the mean of the worst 1 % of paths.";
+            var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;
+            yield return Caveat("uncovered-loss", topic, text, detail).About(loss.Measure.Name, cell.Index)
+                .With("mean", loss.Mean).With("es99", loss.ExpectedShortfall) with { Parent = loss.Bearer };
+        }
+    }
+
+    /// <summary>Finds the downtimes that a change at least doubles, unless the table shows them.</summary>
+    private IEnumerable<LabelledFinding> ListDowntime()
+    {
+        if (context is not { RecommendsChange: true, Current: { } current })
+        {
+            yield break;
+        }
+
+        var shown = _campaign.CriterionStatistics().Select(criterion => criterion.Measure);
+        var downtimes = _campaign.Measures.Index()
+            .Where(measure => measure.Item is { IsSum: false, Port.Name: WellKnownNames.Ports.Downtime });
+        foreach (var (index, measure) in downtimes.ExceptBy(shown, measure => measure.Index))
+        {
+            var before = _data.GetEstimate(current.Index, index, "mean") ?? Estimate.NoData;
+            var after = _data.GetEstimate(cell.Index, index, "mean") ?? Estimate.NoData;
+
+            // A rare outage has no interval, which must not hide that the change makes it common.
+            var noise = BatchResiduals.CriticalValue * (after.StandardError + 2 * before.StandardError);
+            if (after.Value - 2 * before.Value > noise
+                && after.Value - before.Value > MaterialDowntimeShare * _campaign.Grid.Horizon)
+            {
+                var (from, to) = Figures.FormatPair(before.Value, after.Value, Second.Info);
+                var text = $"The change raises the mean of {measure.Name} from {from} to {to}";
+                yield return Caveat("added-downtime", Warning, text, "No limit covers it.")
+                    .About(measure.Name, cell.Index).With("currentMean", before.Value).With("mean", after.Value);
+            }
+        }
+    }
+
+    /// <summary>Finds the losses that equal the whole stake of those who bear them.</summary>
+    private IEnumerable<LabelledFinding> FindTotalLosses(Criterion criterion)
+    {
+        var measure = _campaign.Measures[criterion.Measure];
+        if (measure.IsSum || criterion.Unit != Usd.Info
+            || measure.Port.Property.GetCustomAttribute<BorneByAttribute>() is not { Stake: { } name } loss)
+        {
+            yield break;
+        }
+
+        var index = _campaign.Instances[measure.Instance].Kind.IndexOf(name);
+        foreach (var shown in ProposalSummary.GetComparedCells(context))
+        {
+            var stake = index < 0 ? 0 : _data.Plan.GetParameterValues(measure.Instance, shown.Settings)[index];
+            var values = shown.StressCases.Select(criterion.GetValue).Append(context.GetEstimate(shown, criterion).Value);
+            if (values.Any(value => Math.Abs(value - stake) < StakeTolerance * stake))
+            {
+                var text = $"A loss of {Dollars(stake)} wipes out {loss.Bearer} in {context.Name(shown)}";
+                var topic = shown.Index == cell.Index ? StillAtRisk : Background;
+                yield return Caveat("total-loss", topic, text, "Their loss cannot be larger.")
+                    .About(measure.Name, shown.Index).With("stake", stake);
+            }
+        }
+    }
+
+    private IEnumerable<LabelledFinding> Qualify(Criterion criterion)
+    {
+        var estimate = context.GetEstimate(cell, criterion);
+        var name = _campaign.Measures[criterion.Measure].Name;
+        if (criterion.IsRough(estimate) || criterion.IsOpenAbove(estimate))
+        {
+            const string Detail = "The paths may have missed a rarer, larger loss.";
+            yield return Caveat("rough-estimate", Background, $"{criterion.Label} has no upper bound", Detail).About(name);
+        }
+
+        if (ReportData.DescribePathCount(estimate, _data.Results[cell.Index]) is { } paths)
+        {
+            yield return Caveat("partial-sample", Background, $"{criterion.Label} is measured {paths}")
+                .About(name).With("paths", estimate.Paths);
+        }
+
+        if (criterion.Limit is { } limit && _data.GetValueAtPeak(cell.Index, limit) is { } peak
+            && criterion.Format(peak) != criterion.Format(estimate.Value))
+        {
+            var text = $"{criterion.Label} peaks at {criterion.Format(peak)} in the scenario, before prices recover";
+            yield return Caveat("peak-loss", Background, text).About(name, cell.Index).With("peak", peak);
+        }
+    }
+}

@@ -1,0 +1,212 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Reserves;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Overview;
+
+/// <summary>The builder of a <see cref="RunSummary"/>. It takes every status from the assessment of the run.</summary>
+internal sealed class SummaryBuilder(MemoContext context)
+{
+    private readonly ReportData _data = context.Data;
+    private readonly Campaign _campaign = context.Campaign;
+    private readonly LimitReader _reader = new(context.Data);
+    private readonly Metric[] _objectives = Metric.FromObjectives(context.Campaign);
+
+    /// <summary>Today's configuration, if any, followed by the reported one, if it is another.</summary>
+    private readonly IReadOnlyList<EvaluatedCell> _compared = ProposalSummary.GetComparedCells(context);
+
+    public RunSummary Build()
+    {
+        var all = _data.Outcome.Results.OrderBy(result => result.Cell).Select(Summarise).ToList();
+        var columns = ChooseColumns(all);
+        var reported = columns.Find(column => column.Cell == _compared[^1].Index);
+        var readings = reported?.Configuration.Limits ?? [];
+        var run = _data.Assessment;
+        var summary = new RunSummary(_campaign.Name, run.Status, run.Current, run.Counts, _data.Outcome.Provenance)
+        {
+            Description = _data.Description.Trim(),
+            Seed = _campaign.Seed,
+            Paths = _campaign.Paths,
+            HorizonSeconds = _campaign.Grid.Horizon,
+            Reported = reported,
+            Columns = columns,
+            Scenario = reported is null ? [] : DescribeScenario(reported.Configuration),
+            Parameters = [.. _data.Axes.Select(axis => new VariedParameter(axis))],
+            Limits = reported is null ? _reader.Limits : SolveLimits(reported.Configuration, all),
+            TightestFirst = [.. Enumerable.Range(0, readings.Count).OrderBy(limit => readings[limit].Slack)],
+            Objectives = _objectives,
+            Effects = [.. ListEffects()],
+            Losses = [.. _compared.SelectMany(ListLosses)],
+            Configurations = all,
+        };
+        return AddFindings(summary);
+    }
+
+    /// <summary>Returns the configurations that differ from one in a single parameter, nearest first.</summary>
+    private static IEnumerable<ConfigurationSummary> FindLine(
+        List<ConfigurationSummary> all, ConfigurationSummary through, int axis)
+    {
+        bool IsInLine(ConfigurationSummary other) => other.Error is null
+            && other.Settings.Index().All(value => value.Index == axis || value.Item == through.Settings[value.Index]);
+        return all.Where(IsInLine).OrderBy(other => Math.Abs(other.Settings[axis] - through.Settings[axis]));
+    }
+
+    private RunSummary AddFindings(RunSummary summary)
+    {
+        var findings = _data.Assessment.Findings.Select(new FindingTemplates(context, summary).Fill).ToList();
+        List<CheckState> checks = [];
+        if (_compared is [.., var cell] && summary.Reported is { } reported)
+        {
+            findings.AddRange(new DecisionCaveats(context, summary, cell, reported.Configuration).List());
+            findings.AddRange(new RiskCaveats(context, cell).List());
+            findings.AddRange(new ScopeCaveats(context, cell).List());
+            var hasRoutes = _data.GetExposure(cell).Routes.Count > 0;
+            checks.AddRange(CheckState.List(_data.Outcome, cell.WithoutInherited ?? cell, hasRoutes));
+        }
+
+        var differs = TimeStepText.HasDifference(_campaign, _data.Assessment);
+        checks = checks.ConvertAll(state => state with { HasWarning = differs && state.Check == PassCheck.TimeStep });
+        return summary with
+        {
+            Checks = summary.Limits.Count > 0 ? checks : [],
+            Findings = [.. findings.OrderBy(finding => finding.Topic)],
+        };
+    }
+
+    private ConfigurationSummary Summarise(CellResult result)
+    {
+        var number = result.Cell;
+        var settings = _data.Outcome.Grid.Settings(number);
+        var reason = _data.GetVerdict(result).Reason;
+        var configuration = new ConfigurationSummary(number, _campaign.GetCellName(number), reason, settings)
+        {
+            Parameters = JsonValues.ConvertSettings(_data, settings),
+            Error = result.Error,
+        };
+        if (_data.FindCell(number) is not { } cell)
+        {
+            return configuration;
+        }
+
+        var cases = _reader.ReadCases(cell);
+        var isChosen = _data.Recommendation?.Cell.Index == number;
+        return configuration with
+        {
+            Limits = [.. cases.Select(readings => _reader.FindWorst(cell, readings))],
+            Objectives = [.. _objectives.Zip(cell.Objectives, (objective, estimate) => objective.Read(estimate))],
+            LimitsByCase = _compared.Any(compared => compared.Index == number) ? cases : [],
+            StoppedEarly = cell.IsStopped || cell.StressCases.Count < _campaign.StressCases.All.Count,
+            OnFrontier = _data.IsOnFrontier(number),
+            FrontierProbability = _data.GetFrontierProbability(number),
+            IsRecommended = isChosen && _data.Action != RecommendedAction.None,
+        };
+    }
+
+    /// <summary>Compares with today or, without a current configuration, with the nearest failures.</summary>
+    private List<ComparedColumn> ChooseColumns(List<ConfigurationSummary> all)
+    {
+        var columns = _compared
+            .Select(cell => new ComparedColumn(context.FindRole(cell), all.First(c => c.Cell == cell.Index))).ToList();
+        if (columns is not [{ Role: not CellRole.Current } reported])
+        {
+            return columns;
+        }
+
+        var lines = ListNumericAxes().Select(axis => AddNeighbours(all, reported, axis));
+        return lines.Prepend(columns).OrderByDescending(line => line.Count).First();
+    }
+
+    private IEnumerable<int> ListNumericAxes() =>
+        Enumerable.Range(0, _data.Axes.Count).Where(axis => !_data.IsCategorical(axis));
+
+    private List<ComparedColumn> AddNeighbours(List<ConfigurationSummary> all, ComparedColumn reported, int axis)
+    {
+        var centre = reported.Configuration;
+        var looser = centre.Status == RunStatus.Fail ? null : _data.Axes[axis].Members.First().Setting?.RiskTerm?.Looser;
+        CellRole GetRole(int side) => (looser, side) switch
+        {
+            (Looser.Higher, > 0) or (Looser.Lower, < 0) => CellRole.TooLoose,
+            (Looser.Higher or Looser.Lower, _) => CellRole.TooTight,
+            _ => side < 0 ? CellRole.Lower : CellRole.Higher,
+        };
+
+        var failures = FindLine(all, centre, axis).Where(other => other.Status == RunStatus.Fail)
+            .ToLookup(other => other.Settings[axis].CompareTo(centre.Settings[axis]));
+        IEnumerable<ComparedColumn> FindNearest(int side) =>
+            failures[side].Take(1).Select(other => new ComparedColumn(GetRole(side), other) { Parameter = axis });
+        return [.. FindNearest(-1), reported with { Parameter = axis }, .. FindNearest(1)];
+    }
+
+    private Metric[] SolveLimits(ConfigurationSummary reported, List<ConfigurationSummary> all)
+    {
+        var changedFirst = ListNumericAxes().OrderBy(axis => _compared[0].Settings[axis] == reported.Settings[axis]);
+        LimitBoundary? Solve(int limit) => changedFirst
+            .Select(axis => _reader.FindBoundary(limit, axis, reported, FindLine(all, reported, axis)))
+            .FirstOrDefault(boundary => boundary is not null);
+        return [.. _reader.Limits.Select((limit, index) => limit with { ReachedAt = Solve(index) })];
+    }
+
+    private List<ScenarioCase> DescribeScenario(ConfigurationSummary reported)
+    {
+        var stated = new StressPhrases(new ScenarioInputs(_campaign, reported.Settings));
+        var cases = _campaign.NamedCases.Select(named => new ScenarioCase(named.Name, stated.List(named))).ToList();
+        var stressCases = reported.Limits.OrderBy(reading => reading.Slack).Select(reading => reading.StressCase);
+        if (stressCases.OfType<string>().FirstOrDefault() is not { } name
+            || !_reader.GetUncertainties(reported.Cell).TryGetValue(name, out var levels))
+        {
+            return cases;
+        }
+
+        var sweep = _campaign.Sweep with { Axes = [.. _data.Axes, .. _campaign.StressCases.Axes] };
+        var varied = _campaign with { Sweep = sweep };
+        IEnumerable<string> Restate(double[] uncertainties)
+        {
+            var stressed = new StressPhrases(new ScenarioInputs(varied, [.. reported.Settings, .. uncertainties]));
+            return _campaign.NamedCases.SelectMany(named => stressed.List(named).Except(stated.List(named)));
+        }
+
+        // An input that the words of a stress show, such as a severity, is not listed as well.
+        var baseValues = _campaign.StressCases.BaseValues;
+        bool IsShown(int axis) => Restate([.. baseValues.Select((value, i) => i == axis ? levels[i] : value)]).Any();
+        double[] others = [.. baseValues.Select((value, axis) => IsShown(axis) ? value : levels[axis])];
+        var stresses = Restate(levels).Union(StressCaseText.ListChanges(_campaign, others));
+        return [.. cases, new ScenarioCase(name, [.. stresses], IsStressCase: true)];
+    }
+
+    private IEnumerable<LossByInstance> ListLosses(EvaluatedCell cell) =>
+        _data.RankLosses(cell).Where(loss => loss.IsMaterial).Select(loss => new LossByInstance(
+            cell.Index, loss.Instance.Name, InstanceLoss.GetChain(loss.Instance), loss.Measure, loss.Type, loss.Mean,
+            loss.ExpectedShortfall));
+
+    private IEnumerable<ExactEffect> ListEffects()
+    {
+        ReserveFigure[] figures =
+            [ReserveFigure.OpenCredit, ReserveFigure.Lendable, ReserveFigure.BorrowRate, ReserveFigure.Revenue];
+        var shown = _campaign.CriterionStatistics().Select(c => _campaign.Measures[c.Measure].Name).ToHashSet();
+        var books = ProposedChange.Find(context)?.Books ?? [];
+        foreach (var (lender, comparison) in books)
+        {
+            foreach (var row in ChangedAsset.List(comparison).SelectMany(asset => figures.Select(asset.Compare)))
+            {
+                var name = $"{lender.Name}.{row.Figure.Name}.{row.Asset.Name}";
+                if (row is { Differs: true, Current: { } before, Proposed: { } after } && shown.Add(name))
+                {
+                    var owner = books.Count > 1 ? $"{row.Asset.Name}, {lender.Name}" : row.Asset.Name;
+                    var label = $"{Prose.Capitalise(row.Figure.Label)} ({owner})";
+                    var metric = new Metric(name, label, row.Figure.Goal, row.Figure.GetUnit(row.Asset));
+                    yield return new ExactEffect(metric with { IsExact = true }, before, after);
+                }
+            }
+        }
+    }
+}
