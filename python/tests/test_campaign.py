@@ -135,3 +135,4 @@ def test_the_notebook_runs():
     nbclient.NotebookClient(notebook, timeout=None, resources={"metadata": {"path": PACKAGE}}).execute()
 
     assert "100000" in notebook.cells[3].outputs[-1]["data"]["text/plain"]
+    assert "image/png" in notebook.cells[-1].outputs[-1]["data"]

@@ -47,7 +47,7 @@ public partial class CliReferenceTests
     {
         yield return "# All commands and options";
         yield return $"<!-- Generated from the command definitions. Run CliReferenceTests with {UpdateVariable}=1. -->";
-        yield return "[Commands](commands.md) explains how to use them, and lists the exit codes. Every command "
+        yield return "[Commands](commands.md) lists the exit codes and other shared rules. Every command "
             + "accepts these options, except that `silo` has no `--progress`:";
         yield return FormatTable(CommandList.CreateRoot(_groups).Options.Where(o => o.Recursive).Select(FormatRow));
         foreach (var group in _groups)

@@ -32,6 +32,9 @@ public sealed record WhatIfInput(InputGroup Group, string Name, string Label, st
     /// <summary>The possible values. It is empty for a quantity.</summary>
     public IReadOnlyList<string> Choices { get; init; } = [];
 
+    /// <summary>The names of the cases in which its shock or attack occurs. It is empty if that is all.</summary>
+    public string Cases { get; init; } = "";
+
     /// <summary>The range of its slider, or null if the value can only be typed or chosen.</summary>
     public InputSlider? Slider { get; init; }
 

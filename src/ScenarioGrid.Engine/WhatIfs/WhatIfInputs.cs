@@ -12,6 +12,7 @@ namespace ScenarioGrid.Engine.WhatIfs;
 /// <remarks>
 /// The values are those of the proposal, or else of the current configuration. A changed decision joins the proposal,
 /// so that a run judges it against the current configuration. Any other change applies to every configuration.
+/// A grid with neither starts from one of its configurations, and a changed setting reduces it to the shown values.
 /// </remarks>
 public sealed class WhatIfInputs
 {
@@ -22,19 +23,33 @@ public sealed class WhatIfInputs
 
     private readonly Campaign _campaign;
 
-    /// <summary>The campaign with all its cells and with a current configuration.</summary>
+    /// <summary>The campaign with all its cells and, unless it is an open grid, a current configuration.</summary>
     private readonly Campaign _complete;
 
+    /// <summary>True for a grid without a current configuration. Its scenario need not state the swept values.
+    /// </summary>
+    private readonly bool _isOpenGrid;
+
     /// <summary>Finds the inputs of a campaign.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="start">The settings to show for a grid without a current configuration, or null for its middle.
+    /// </param>
     /// <exception cref="CampaignException">The campaign cannot have a current configuration.</exception>
-    public WhatIfInputs(Campaign campaign)
+    public WhatIfInputs(Campaign campaign, double[]? start = null)
     {
         _campaign = campaign;
         var whole = campaign.WithAllCells();
-        _complete = whole.Current is null ? whole.WithOverrides(["current={}"]) : whole;
+        _isOpenGrid = whole is { Current: null, Sweep.Design: Design.Grid } && whole.Sweep.Axes.Any(a => a.IsSwept);
+        _complete = whole.Current is null && !_isOpenGrid ? whole.WithOverrides(["current={}"]) : whole;
 
         var plan = new ScenarioPlan(_complete);
-        var settings = plan.Cells.Settings(_complete.Proposal ?? _complete.Current!.Value);
+        var settings = plan.Cells.Settings(_complete.Proposal ?? _complete.Current ?? 0);
+        if (_isOpenGrid)
+        {
+            double GetMiddle(Axis axis, double stated) => axis.IsSwept ? axis.Value((axis.Levels - 1) / 2) : stated;
+            settings = start ?? [.. whole.Sweep.Axes.Zip(settings, GetMiddle)];
+        }
+
         var axes = _complete.Sweep.Axes.Zip(settings, FromAxis);
         var shocks = _complete.Shocks.Where(shock => shock.Crisis is null).SelectMany(FromShock);
         var parameters = _complete.Instances.Where(instance => instance.Crisis is null).SelectMany(FromInstance);
@@ -48,6 +63,8 @@ public sealed class WhatIfInputs
 
     /// <summary>The inputs by group, with the main ones of each group first.</summary>
     public IReadOnlyList<WhatIfInput> All { get; }
+
+    private bool CanPropose => _complete.VariesOnlyDecisions && !_isOpenGrid;
 
     /// <summary>Returns the campaign with new values. Empty values and names that are no inputs are ignored.</summary>
     /// <param name="values">The values by <see cref="WhatIfInput.Name"/>.</param>
@@ -76,7 +93,21 @@ public sealed class WhatIfInputs
         }
 
         var changesAxis = changed.Exists(input => IsVaried(input.Name));
+        if (changesAxis && _isOpenGrid)
+        {
+            overrides.AddRange(GetSettings(values).Select(setting => $"sweep.{setting.Key}=[{setting.Value}]"));
+            overrides.Add("presets={}");
+        }
+
         return (changesAxis ? _complete : _campaign.WithAllCells()).WithOverrides(overrides);
+    }
+
+    /// <summary>Returns the settings with which a what-if of the changed campaign has the shown values.</summary>
+    public Dictionary<string, string> GetSettings(IReadOnlyDictionary<string, string> values)
+    {
+        string GetValue(WhatIfInput input) =>
+            values.GetValueOrDefault(input.Name) is { Length: > 0 } value ? value : input.Value;
+        return All.Where(input => _isOpenGrid && IsVaried(input.Name)).ToDictionary(input => input.Name, GetValue);
     }
 
     /// <summary>Returns the label of the input that an error of <see cref="Apply"/> concerns, or null.</summary>
@@ -138,14 +169,14 @@ public sealed class WhatIfInputs
             Slider = axis is { Setting: { } setting } && axis.Unit != Axis.MultipleUnit
                 ? InputSlider.ForParameter(text, value, setting, axis.IsSwept ? axis.Bounds.High : 0)
                 : null,
-            IsProposed = _complete.VariesOnlyDecisions || _complete.Proposal is not null,
+            IsProposed = CanPropose || _complete.Proposal is not null,
         };
 
         // A campaign that compares circumstances has no proposal, so the value replaces the levels.
         IEnumerable<string> Pin(string level) => axis.IsSwept
             ? [$"current.{axis.Name}={level}", $"sweep.{axis.Name}=[{level}]"]
             : [$"current.{axis.Name}={level}"];
-        return input.IsProposed ? input : input with { GetOverrides = Pin };
+        return input.IsProposed || _isOpenGrid ? input : input with { GetOverrides = Pin };
     }
 
     private IEnumerable<WhatIfInput> FromShock(ShockSpec shock)
@@ -189,7 +220,7 @@ public sealed class WhatIfInputs
                 },
             };
             var isUncertain = _complete.StressCases.Axes.Any(axis => axis.Sets(input.Name));
-            var isDecision = group == InputGroup.Terms && !isUncertain && _complete.VariesOnlyDecisions;
+            var isDecision = group == InputGroup.Terms && !isUncertain && CanPropose;
             yield return isDecision ? input with { IsProposed = true, GetOverrides = _ => [] } : input;
         }
     }
@@ -202,6 +233,9 @@ public sealed class WhatIfInputs
         return new WhatIfInput(InputGroup.Stress, $"{owner}.{parameter.Name}", label, text)
         {
             Choices = choices,
+            Cases = _complete.NamedCases.All(named => named.Includes(owner))
+                ? ""
+                : string.Join(", ", _complete.NamedCases.Where(named => named.Includes(owner)).Select(c => c.Name)),
             Slider = InputSlider.ForParameter(text, value, parameter),
             GetOverrides = changed => [$"{path}.{parameter.Name}={changed}"],
         };

@@ -30,6 +30,9 @@ internal sealed class WhatIfLoader
     private readonly HttpContext _http;
     private WhatIfView _view;
 
+    /// <summary>The settings that the opened run reports, if it has no current configuration.</summary>
+    private double[]? _reported;
+
     private WhatIfLoader(RunCache cache, HttpContext http, WhatIfView view)
     {
         _cache = cache;
@@ -113,6 +116,13 @@ internal sealed class WhatIfLoader
             var campaign = await _cache.GetOrComputeAsync(
                 run, "campaign", _http.Caller(), folder => folder.Campaign, _http.RequestAborted);
             _view = _view with { Text = campaign.Text };
+            if (campaign.Current is null)
+            {
+                var cells = await _cache.GetOrComputeAsync(
+                    run, "grid", _http.Caller(), TraceableCells.Read, _http.RequestAborted);
+                _reported = cells.Recommendation?.Cell.Settings;
+            }
+
             return ChangeBook(campaign);
         }
 
@@ -181,13 +191,15 @@ internal sealed class WhatIfLoader
     private Campaign ChangeInputs(Campaign campaign)
     {
         // A change to the book is the whole proposal. Other terms would make its exact figures wrong.
-        var inputs = new WhatIfInputs(campaign);
+        var inputs = new WhatIfInputs(campaign, _reported);
         var offered = inputs.All.Where(input => input.Group != InputGroup.Terms || _view.Book?.Proposal is null);
         _view = _view with { Inputs = [.. offered] };
-        var values = _view.Choice.Inputs.IntersectBy(_view.Inputs.Select(input => input.Name), entry => entry.Key);
+        var values = _view.Choice.Inputs.IntersectBy(_view.Inputs.Select(input => input.Name), entry => entry.Key)
+            .ToDictionary();
+        _view = _view with { Settings = inputs.GetSettings(values) };
         try
         {
-            return inputs.Apply(values.ToDictionary());
+            return inputs.Apply(values);
         }
         catch (CampaignException e) when (inputs.FindLabel(e.Diagnostics[0]) is { } label)
         {

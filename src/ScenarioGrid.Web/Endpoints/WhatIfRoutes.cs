@@ -76,7 +76,7 @@ internal static class WhatIfRoutes
             http.RequireSubmitter();
             try
             {
-                await SimulateAsync(cache, http, campaign, stop);
+                await SimulateAsync(cache, http, campaign, view.Settings, stop);
             }
             catch (CampaignException e)
             {
@@ -87,7 +87,9 @@ internal static class WhatIfRoutes
         await WhatIfStream.WriteEventAsync(http, "end", "");
     }
 
-    private static async Task SimulateAsync(RunCache cache, HttpContext http, Campaign campaign, CancellationToken stop)
+    private static async Task SimulateAsync(
+        RunCache cache, HttpContext http, Campaign campaign, IReadOnlyDictionary<string, string> settings,
+        CancellationToken stop)
     {
         if (campaign.Limits.Count + campaign.Objectives.Count == 0)
         {
@@ -95,8 +97,7 @@ internal static class WhatIfRoutes
         }
 
         // The changes are already part of the campaign, so that a run has exactly the same values.
-        var unchanged = new Dictionary<string, string>();
-        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([unchanged]));
+        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([settings]));
         var rows = await WhatIfStream.RunAsync(cache, http, whatIf, stop).ToListAsync(stop);
         if (rows[0].Error is { } error)
         {
@@ -115,7 +116,7 @@ internal static class WhatIfRoutes
             http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<LiveEstimate>>(estimates));
 
         var simulator = cache.Source.CreateSimulator(http.Caller());
-        if (await StressMapper.ComputeAsync(campaign, unchanged, simulator, stop) is ({ } map, var mapped))
+        if (await StressMapper.ComputeAsync(campaign, settings, simulator, stop) is ({ } map, var mapped))
         {
             var html = ComponentRenderer.Render<MapSection, MapPanel>(new MapPanel(mapped, map));
             await WhatIfStream.WriteEventAsync(http, "map", html);

@@ -20,8 +20,17 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     /// <summary>The tightest simulated limit of <see cref="DefaultCell"/> with its case, or null.</summary>
     public LimitResult? Tightest { get; private init; }
 
-    /// <summary>The case that decided the status: 0 for the base case, and from 1 for the stress cases.</summary>
-    public int DefaultCase => 1 + Campaign.StressCases.All.ToList().FindIndex(c => c.Name == Tightest?.StressCase);
+    /// <summary>The case that decided the status, as a <see cref="PathSelection.Case"/>.</summary>
+    public int DefaultCase
+    {
+        get
+        {
+            var stressCases = Campaign.StressCases.All.ToList();
+            var named = Tightest is null ? [] : Campaign.GetCases(Campaign.Limits[Tightest.Limit].Measure);
+            var first = named.FirstOrDefault() * (stressCases.Count + 1);
+            return first + 1 + stressCases.FindIndex(stressCase => stressCase.Name == Tightest?.StressCase);
+        }
+    }
 
     /// <summary>The path that is shown by default.</summary>
     public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";

@@ -42,6 +42,9 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     /// <summary>The campaign with all changes, or null after an error.</summary>
     public Campaign? Campaign { get; init; }
 
+    /// <summary>The shown settings, unless they are the campaign's proposal or current configuration.</summary>
+    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
+
     /// <summary>The reason why the campaign or a change was rejected, or null.</summary>
     public string? Error { get; init; }
 
@@ -63,11 +66,12 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
 
     public string ResetUrl => PageUrls.ForWhatIf(Choice.Source);
 
-    public IEnumerable<InputSection> Sections => Inputs.GroupBy(input => input.Group).Select(CreateSection);
+    public IEnumerable<InputSection> Sections => Inputs.GroupBy(GetTitle).Select(CreateSection);
 
-    private static string GetTitle(InputGroup group) => group switch
+    private static string GetTitle(WhatIfInput input) => input.Group switch
     {
         InputGroup.Terms => "Terms",
+        InputGroup.Stress when input.Cases.Length > 0 => $"Only in {input.Cases}",
         InputGroup.Stress => "Shocks and attacks",
         InputGroup.Markets => "Liquidity and markets",
         InputGroup.Oracles => "Oracles",
@@ -78,11 +82,11 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     private LinkView CreateTab(string text, string tab) =>
         new(text, $"{PageUrls.ForWhatIf(Choice.Source)}&tab={tab}", tab == Tab);
 
-    private InputSection CreateSection(IGrouping<InputGroup, WhatIfInput> group)
+    private InputSection CreateSection(IGrouping<string, WhatIfInput> group)
     {
         var fields = group.Select(input => new InputField(input, Choice.Inputs.GetValueOrDefault(input.Name))).ToList();
         var shown = Math.Min(MaxShownFields, group.Count(input => input.IsMain));
-        return new InputSection(GetTitle(group.Key), fields[..shown], fields[shown..]);
+        return new InputSection(group.Key, fields[..shown], fields[shown..]);
     }
 }
 

@@ -74,6 +74,20 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Fact]
+    public void A_sweep_without_a_current_configuration_starts_from_swept_values_and_invents_no_baseline()
+    {
+        var inputs = new WhatIfInputs(Bind(Encoding.UTF8.GetString(ExampleCampaigns.Read("balance"))));
+
+        var campaign = inputs.Apply(new Dictionary<string, string> { ["bridge.bucketCapacity"] = "13M USD" });
+
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed);
+        Assert.Equal(1, cells.Count);
+        Assert.Equal([13e6, 10e6], cells.Settings(0));
+        Assert.Null(campaign.Current);
+        Assert.Equal("busy-day", inputs.All.Single(input => input.Name == "rush.multiple").Cases);
+    }
+
+    [Fact]
     public void The_slider_of_a_price_change_covers_falls_and_rises_that_are_possible()
     {
         var slider = new WhatIfInputs(Bind(Crash)).All.Single(input => input.Name == "price-jump.size").Slider!;

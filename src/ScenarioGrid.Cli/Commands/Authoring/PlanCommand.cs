@@ -28,6 +28,9 @@ internal static class PlanCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("plan",
             "Estimate the size, memory and duration of a campaign.\n\n"
+            + "Times up to 24 configurations on 64 paths, and assumes idle cores. A run takes longer if it adds paths, "
+            + "or if attackers' tactics refute several recommendations. --workers predicts a cluster of that size, "
+            + "without the time of its messages.\n\n"
             + "Example: scenariogrid plan campaign.yaml");
         input.AddTo(command);
         CommonOptions.AddTo(command, workers, output, noColor);

@@ -35,7 +35,8 @@ internal static class ExportCommand
             Description = "Write one row per configuration, case and figure of the limits and objectives",
         };
         var command = new Command("export", "Export all results as CSV, JSON or Parquet.\n\n"
-            + "Writes one row per configuration, with its settings and statistics in base units.\n\n"
+            + "Writes one row per configuration, with its settings and statistics in base units. The figures use "
+            + "the attackers' tactics in the file, so a configuration can meet every limit here and still fail.\n\n"
             + "Example: scenariogrid export oracle-window-01 --format parquet --out cells.parquet"
             + ClusterOption.RunHelp);
         run.AddTo(command);

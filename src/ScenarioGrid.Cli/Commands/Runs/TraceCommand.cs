@@ -58,7 +58,8 @@ public static class TraceCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("trace", "Replay one simulated path and list its events.\n\n"
             + "The replay is bit-for-bit identical to the run. "
-            + "With --ticks, --instance, --state or --output it prints the path tick by tick instead.\n\n"
+            + "With --ticks, --instance, --state or --output it prints the path tick by tick instead. "
+            + "Ticks are shorter around shocks, so divide a flow by the column length before you compare rows.\n\n"
             + "Example: scenariogrid trace oracle-window-01 --cell 12\n"
             + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 24h..25h"
             + ClusterOption.RunHelp);
