@@ -14,4 +14,7 @@ public sealed record CaseCheck(CaseId Case, PassCheck Check, CaseOutcome Outcome
 
     /// <summary>For the horizon, the indices of the limits whose measures also move without any stress.</summary>
     public IReadOnlyList<int> AccruingLimits { get; init; } = [];
+
+    /// <summary>For the horizon, the figures that later become worse without breaching their limits.</summary>
+    public IReadOnlyList<LaterValue> LaterValues { get; init; } = [];
 }

@@ -29,7 +29,7 @@ internal sealed class ConfirmationCheck : IPassCheck
         var campaign = inspector.Campaign;
         var cell = inspector.Cell.Index;
         var alternatives = inspector.CellCount - (campaign.Current is null ? 0 : 1);
-        var isChosen = alternatives >= 2 && cell != campaign.Current && cell != campaign.Proposal;
+        var isChosen = Applies(campaign, inspector.CellCount, cell);
 
         // The result of a tactic already comes from paths that neither the sweep nor its search used.
         var stated = cases.FindAll(required => isChosen && required.Tactic is null);
@@ -39,6 +39,10 @@ internal sealed class ConfirmationCheck : IPassCheck
         var clear = cases.Except(tests.Select(test => test.Case));
         return clear.Select(required => required.Hold(Check)).Concat(Confirm(inspector, tests));
     }
+
+    /// <summary>Returns true if a cell would be chosen among several alternatives.</summary>
+    public static bool Applies(Campaign campaign, long cellCount, long cell) =>
+        cellCount >= (campaign.Current is null ? 2 : 3) && cell != campaign.Current && cell != campaign.Proposal;
 
     /// <summary>Returns the limits that are not shown to pass a case after a Bonferroni correction.</summary>
     private static int[] FindDoubtful(

@@ -136,8 +136,17 @@ internal sealed class HorizonCheck : IPassCheck
         }
 
         var others = FindUnmaskedWaits(trial).Concat(CreateSlowTrials(trial.Inspector, trial.Case));
-        var results = others.Select(other => Judge(other, neededHorizon));
-        return results.FirstOrDefault(result => result.Outcome != CaseOutcome.Holds) ?? atEnd;
+        foreach (var result in others.Select(other => Judge(other, neededHorizon)))
+        {
+            if (result.Outcome != CaseOutcome.Holds)
+            {
+                return result;
+            }
+
+            atEnd = atEnd with { LaterValues = [.. atEnd.LaterValues, .. result.LaterValues] };
+        }
+
+        return atEnd;
     }
 
     private CaseCheck Judge(HorizonTrial trial, double neededHorizon)
@@ -163,7 +172,8 @@ internal sealed class HorizonCheck : IPassCheck
             return required.Withhold(Check, CaseOutcome.NotTested, reason);
         }
 
+        var later = changes.Exists(change => change.Breaches) ? [] : trial.FindLaterValues(changes);
         var accruing = Enumerable.Range(0, changes.Count).Where(limit => changes[limit].Accrues);
-        return required.Hold(Check) with { AccruingLimits = [.. accruing] };
+        return required.Hold(Check) with { AccruingLimits = [.. accruing], LaterValues = [.. later] };
     }
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
@@ -72,6 +73,24 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
             : Compare(limit, stressed))];
     }
 
+    /// <summary>Returns the figures that become materially worse, but stay within their limits.</summary>
+    /// <remarks>A trial on fewer paths than the run contributes only its paired difference.</remarks>
+    public IEnumerable<LaterValue> FindLaterValues(List<LaterChange> changes)
+    {
+        const double MaterialShare = 0.05;
+        const double MinShareOfLimit = 1e-4;
+        foreach (var (limit, change) in changes.Index())
+        {
+            var stated = Case.Criteria[Campaign.Objectives.Count + limit].Value;
+            var shift = change.Value - change.ValueBefore;
+            var isMaterial = change.UsedHeadroom > MinShareOfLimit && Math.Abs(shift) > MaterialShare * Math.Abs(stated);
+            if (isMaterial)
+            {
+                yield return new LaterValue(limit, Paths < Case.Request.Paths ? stated + shift : change.Value);
+            }
+        }
+    }
+
     /// <summary>Returns true if the completed tactic loses more than its attacker accepts.</summary>
     public bool IsRefusedByAttacker() => Inspector.IsRefusedByAttacker(Case, Inspector.Run(Requests)[^1]);
 
@@ -88,7 +107,10 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     private LaterChange Compare(int limit, Estimate before, Estimate after)
     {
         var spec = Campaign.Limits[limit];
-        return new LaterChange(Case.Limits[limit].Margin, spec.Evaluate(before), spec.Evaluate(after), after.Value);
+        return new LaterChange(Case.Limits[limit].Margin, spec.Evaluate(before), spec.Evaluate(after), after.Value)
+        {
+            ValueBefore = before.Value,
+        };
     }
 
     private LaterChange CompareWithControl(int limit, ResultPair stressed, ResultPair control)

@@ -18,6 +18,9 @@ internal sealed record LaterChange(double Headroom, LimitVerdict Before, LimitVe
     /// <summary>True if the figure also moves without any stress. That movement has been subtracted.</summary>
     public bool Accrues { get; init; }
 
+    /// <summary>The estimate at the horizon, on the paths of the trial.</summary>
+    public double ValueBefore { get; init; }
+
     /// <summary>True if the figure is noticeably worse.</summary>
     public bool IsNoticeable => UsedHeadroom > Threshold;
 

@@ -13,8 +13,8 @@ namespace ScenarioGrid.Analysis.Selection;
 /// <param name="Objectives">The objectives, in the order of the campaign.</param>
 /// <param name="Cells">Every cell that has a result, by number.</param>
 /// <param name="IsOnFrontier">
-/// For each of <see cref="Cells"/>, true if no other cell dominates it significantly. Cells that racing has stopped
-/// are left out of the frontier, because their few paths would keep other cells from dominating them.
+/// For each of <see cref="Cells"/>, true if no other cell dominates it significantly. Cells that breach a limit or
+/// that racing has stopped neither belong to the frontier nor dominate others.
 /// </param>
 /// <param name="MembershipProbability">
 /// For each of <see cref="Cells"/>, the probability that it is on the frontier, given the sampling error.
@@ -67,7 +67,8 @@ public sealed record Frontier(
         int[] directed = [.. Enumerable.Range(0, objectives.Count).Where(o => !objectives[o].IsReportOnly)];
         List<EvaluatedCell> swept = [.. cells.Where(c => c.IsSwept)];
         frontier = frontier with { Effects = [.. objectives.Select((_, o) => ComputeSensitivity(swept, grid, o))] };
-        var complete = frontier with { Cells = [.. cells.Where(cell => !cell.IsStopped)] };
+        static bool Competes(EvaluatedCell cell) => !cell.IsStopped && cell.Verdict != Verdict.Fail;
+        var complete = frontier with { Cells = [.. cells.Where(Competes)] };
         if (directed.Length == 0 || complete.Cells.Count == 0)
         {
             return frontier;
@@ -76,7 +77,7 @@ public sealed record Frontier(
         complete = complete.AddMembership(directed, campaign.Seed);
         var isOnFrontier = new bool[cells.Count];
         var probabilities = new double[cells.Count];
-        foreach (var (position, row) in Enumerable.Range(0, cells.Count).Where(row => !cells[row].IsStopped).Index())
+        foreach (var (position, row) in Enumerable.Range(0, cells.Count).Where(row => Competes(cells[row])).Index())
         {
             isOnFrontier[row] = complete.IsOnFrontier[position];
             probabilities[row] = complete.MembershipProbability[position];

@@ -9,18 +9,18 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>Prints the results of a run, as its decision memo or in a format for programs.</summary>
+/// <summary>Prints the results of a run, as its summary or in a format for programs.</summary>
 internal static class OutcomePrinter
 {
     private const int MaxFailedCells = 5;
     private const int MaxMeasureTables = 3;
 
-    /// <summary>Prints the memo, or the results in the format json, jsonl or csv.</summary>
+    /// <summary>Prints the summary, or the results in the format json, jsonl or csv.</summary>
     public static void Print(RunOutcome outcome, string? runFolder, string output, Terminal terminal)
     {
         var data = new ReportData(outcome);
@@ -37,7 +37,7 @@ internal static class OutcomePrinter
 
                 break;
             default:
-                terminal.WriteLines(LayOut(outcome, runFolder, terminal).LayOutSummary());
+                terminal.WriteLines(new TerminalSummary(data, runFolder).LayOutSummary());
                 break;
         }
     }
@@ -53,31 +53,13 @@ internal static class OutcomePrinter
     /// <summary>Returns true unless a format is meant for programs.</summary>
     public static bool IsForReaders(string output) => output is not ("json" or "jsonl" or "csv");
 
-    /// <summary>Prepares the memo of a run for a terminal.</summary>
-    public static ConsoleMemo LayOut(RunOutcome outcome, string? runFolder, Terminal terminal) => new(
-        DecisionMemo.Create(new ReportData(outcome), runFolder), outcome.Provenance.Run, runFolder, terminal.Width);
-
-    /// <summary>Prints the whole memo, its appendix and the errors of cells.</summary>
+    /// <summary>Prints the whole summary, its evidence and the errors of cells.</summary>
     /// <param name="outcome">The run.</param>
     /// <param name="runFolder">The path of the run folder for use in commands, or null.</param>
     /// <param name="terminal">The output.</param>
     public static void PrintDetails(RunOutcome outcome, string? runFolder, Terminal terminal)
     {
-        var data = new ReportData(outcome);
-        var memo = DecisionMemo.Create(data, runFolder);
-        terminal.WriteLines(new ConsoleMemo(memo, outcome.Provenance.Run, runFolder, terminal.Width).LayOutDetails());
-        Terminal.WriteLine();
-        terminal.WriteParagraph(StyledText.Bold("Appendix"));
-        foreach (var sentence in MemoAppendix.GetSentences(data, memo))
-        {
-            terminal.WriteItem("- ", sentence);
-        }
-
-        foreach (var table in MemoAppendix.GetTables(data))
-        {
-            terminal.WriteTable(table);
-        }
-
+        terminal.WriteLines(new TerminalScreen(new ReportData(outcome), runFolder).LayOutDetails(terminal.Width));
         if (outcome.Campaign.Objectives.Count == 0)
         {
             PrintMeasures(outcome, terminal);
@@ -85,7 +67,7 @@ internal static class OutcomePrinter
 
         var failed = outcome.Frontier.Failed;
         PrintFailed(outcome.Provenance.Run, outcome.Grid, failed.Take(MaxFailedCells), terminal);
-        PrintOmittedCount("Failed cells", failed.Count - MaxFailedCells);
+        PrintOmittedCount("Failed configurations", failed.Count - MaxFailedCells);
     }
 
     /// <summary>Prints the error and the settings of each failed cell, and the command that replays it.</summary>
@@ -93,7 +75,7 @@ internal static class OutcomePrinter
     {
         foreach (var failed in cells)
         {
-            terminal.WriteParagraph(StyledText.Red($"cell {failed.Cell} failed: ") + failed.Error!);
+            terminal.WriteParagraph(StyledText.Red($"configuration {failed.Cell} failed: ") + failed.Error!);
             Terminal.WriteLine($"  {FormatSettings(grid, grid.Settings(failed.Cell))}; replay: "
                 + $"scenariogrid trace {run} --cell {failed.Cell}");
         }
@@ -109,7 +91,7 @@ internal static class OutcomePrinter
         foreach (var result in outcome.Results.Where(r => r.Error is null).Take(MaxMeasureTables))
         {
             Terminal.WriteLine();
-            Terminal.WriteLine($"cell {result.Cell}");
+            Terminal.WriteLine($"configuration {result.Cell}");
             var campaign = outcome.Campaign;
             IEnumerable<string> FormatStatistics(int measure) => campaign.Statistics.Select(statistic =>
                 Figures.Format(
@@ -120,7 +102,7 @@ internal static class OutcomePrinter
             terminal.WriteTable(["MEASURE", .. campaign.Statistics], rows);
         }
 
-        PrintOmittedCount("Cells", outcome.Frontier.Cells.Count - MaxMeasureTables);
+        PrintOmittedCount("Configurations", outcome.Frontier.Cells.Count - MaxMeasureTables);
     }
 
     private static void PrintOmittedCount(string what, int count)

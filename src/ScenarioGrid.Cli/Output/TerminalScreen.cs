@@ -17,10 +17,6 @@ internal sealed class TerminalScreen(Terminal terminal, string format) : IRunScr
         {
             await ShowStoredAsync(run, stop);
         }
-        else if (NeedsMap)
-        {
-            terminal.WriteLines(OutcomePrinter.LayOut(outcome, RunHints.GetShortPath(run), terminal).LayOutHead());
-        }
         else
         {
             OutcomePrinter.Print(outcome, RunHints.GetShortPath(run), format, terminal);
@@ -29,8 +25,7 @@ internal sealed class TerminalScreen(Terminal terminal, string format) : IRunScr
 
     public Task ShowDetailsAsync(RunFolder run, Task<RunOutcome> mapping)
     {
-        var mapped = terminal.ShowWhile("drawing the stress map", () => mapping.GetAwaiter().GetResult());
-        terminal.WriteLines(OutcomePrinter.LayOut(mapped, RunHints.GetShortPath(run), terminal).LayOutBody());
+        terminal.ShowWhile("drawing the stress map", () => mapping.GetAwaiter().GetResult());
         return Task.CompletedTask;
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
@@ -53,6 +54,9 @@ public sealed record Campaign
 
     /// <summary>The labels that the campaign gives to its uncertainties and assumptions, by key.</summary>
     public IReadOnlyDictionary<string, string> InputLabels { get; init; } = FrozenDictionary<string, string>.Empty;
+
+    /// <summary>The goals that the campaign gives to measures, by name.</summary>
+    public IReadOnlyDictionary<string, MeasureGoal> Goals { get; init; } = FrozenDictionary<string, MeasureGoal>.Empty;
 
     /// <summary>The number of paths for display, such as "4,096".</summary>
     public string PathsText => Paths.ToString("N0", CultureInfo.InvariantCulture);
@@ -180,6 +184,18 @@ public sealed record Campaign
 
     /// <summary>Likely mistakes that do not prevent a run, ordered by their location in the file.</summary>
     public IReadOnlyList<Diagnostic> Warnings { get; init; } = [];
+
+    /// <summary>Returns the goal of a measure, or null. A sum has that of its first term, unless it is a cost.</summary>
+    public MeasureGoal? GetGoal(int measure) => Measures[measure] switch
+    {
+        var spec when Goals.TryGetValue(spec.BaseName, out var stated) => stated,
+        _ when IsCost(measure) => MeasureGoal.CapitalEfficiency,
+        { Figure: { } figure } => figure.Goal,
+        var spec => spec.Port.Goal,
+    };
+
+    /// <summary>Returns true for an entry of the cost breakdown, and for its total.</summary>
+    internal bool IsCost(int measure) => Costs is [.., var last] && (Costs.Contains(measure) || measure == last + 1);
 
     /// <summary>Returns the unit of a statistic of a measure. A probability is always a fraction.</summary>
     public UnitInfo GetUnit(int measure, string statistic) =>

@@ -16,6 +16,9 @@ public sealed record DataSummary(string Content, IReadOnlyList<DataFigure> Figur
 {
     /// <summary>Properties of the data that make results less reliable, each with its remedy.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>True if all paths replay the same record, so that their intervals omit its uncertainty.</summary>
+    public bool IsOneHistory { get; init; }
 }
 
 /// <summary>One key figure of input data.</summary>

@@ -56,7 +56,7 @@ public static class MeasureLabels
     /// <summary>Returns the name of a measure's case, or null for a cost and for a measure without one case.</summary>
     private static string? FindCase(Campaign campaign, int measure)
     {
-        var isCost = campaign.Costs is [.., var last] && (campaign.Costs.Contains(measure) || measure == last + 1);
+        var isCost = campaign.IsCost(measure);
         return campaign.NamedCases.Count > 1 && !isCost && campaign.GetCases(measure).ToList() is [var only]
             ? campaign.NamedCases[only].Name
             : null;

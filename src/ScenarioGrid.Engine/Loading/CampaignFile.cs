@@ -27,7 +27,7 @@ public static class CampaignFile
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "extraPaths",
         "exhaustive", "draft", "missing", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
-        CampaignAdjustments.Key, "peaks",
+        CampaignAdjustments.Key, "peaks", GoalBinder.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -108,6 +108,7 @@ public static class CampaignFile
         var seed = keys.Integer(map, "seed", min: 0, max: long.MaxValue, defaultValue: 1);
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, paths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
+        var goals = GoalBinder.Read(map, measures.All, keys);
         var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
             .Read(map, sweep, stressCases, hasLimits: limits.Count > 0);
@@ -130,6 +131,7 @@ public static class CampaignFile
             MissingInputs = header.MissingInputs,
             Adjustments = header.Adjustments,
             InputLabels = inputLabels,
+            Goals = goals,
             Grid = clock.ProvisionalGrid,
             Instances = TacticPins.PinVaried(system.Instances, sweep, stressCases),
             Shocks = system.Shocks,

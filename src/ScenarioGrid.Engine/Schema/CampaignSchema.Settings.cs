@@ -76,6 +76,13 @@ public sealed partial class CampaignSchema
 
     private static JsonObject Labels() => SettingsMap("The names of settings in reports.", minCount: 0);
 
+    private static JsonObject Goals() => new()
+    {
+        ["type"] = "object",
+        ["description"] = "The goals of measures in reports, where they differ from the declared ones.",
+        ["additionalProperties"] = new JsonObject { ["enum"] = StringArray(GoalBinder.Names) },
+    };
+
     private static JsonObject Objective()
     {
         string[] verbs = ["minimise", "maximise", "minimize", "maximize", "report"];

@@ -86,6 +86,7 @@ public sealed partial class CampaignSchema
             ("current", Current()),
             ("change", StepLimits()),
             ("labels", Labels()),
+            (GoalBinder.Key, Goals()),
             ("measures", MapOf(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
             ("costs", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
                 + "'totalCost' is the total of all entries."))),

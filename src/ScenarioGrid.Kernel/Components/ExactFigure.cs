@@ -33,12 +33,10 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>True if a limit on all subjects of the figure, such as "failureLoss.*", leaves this one out.</summary>
     public bool IsExemptFromWildcard { get; init; }
 
-    /// <summary>
-    /// The words that the amount completes to a sentence, or null. A verdict states a limited figure that has them.
-    /// </summary>
-    public string? Lead { get; init; }
+    /// <summary>The side of a trade-off to which the figure belongs, or null if it has none.</summary>
+    public MeasureGoal? Goal { get; init; } = MeasureGoal.Security;
 
-    /// <summary>A sentence on what a limit on the figure does not cover, or null.</summary>
+    /// <summary>The risks that a limit on the figure does not test, in a few words, or null.</summary>
     public string? Caveat { get; init; }
 
     /// <summary>The advice that a verdict gives if the figure breaches a limit because nothing bounds it.</summary>
@@ -64,6 +62,7 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
         return new ExactFigure(name, label, unit, definition, () => owner.FindValue(name))
         {
             IsSetting = true,
+            Goal = null,
             Low = parameter.Low,
             High = parameter.AllowsNone ? Quantity.None : parameter.High,
         };

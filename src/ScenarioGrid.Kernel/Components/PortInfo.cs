@@ -71,6 +71,19 @@ public sealed record PortInfo(
     /// <summary>True if the port is a loss that no other port of the instance includes.</summary>
     public bool IsLoss { get; } = PropertyChain[^1].GetCustomAttribute<LossAttribute>() is { CountsAsLoss: true };
 
+    /// <summary>The side of a trade-off to which the measure belongs, or null if nothing declares one.</summary>
+    /// <remarks>
+    /// Without a <see cref="GoalAttribute"/>, running costs concern capital efficiency, other losses, reserves and
+    /// events concern security, and durations concern scalability.
+    /// </remarks>
+    public MeasureGoal? Goal => Property.GetCustomAttribute<GoalAttribute>()?.Goal ?? this switch
+    {
+        { IsRunningLoss: true } => MeasureGoal.CapitalEfficiency,
+        _ when HasExposure || IsExpectedLoss || IsLossRate || IsReserve || IsEvent => MeasureGoal.Security,
+        _ when Property.IsDefined(typeof(BorneByAttribute)) => MeasureGoal.Security,
+        _ => Unit == Second.Info ? MeasureGoal.Scalability : null,
+    };
+
     /// <summary>True if the port is a loss that also accrues in calm times.</summary>
     public bool IsRunningLoss => Property.GetCustomAttribute<LossAttribute>() is { IsRunningCost: true };
 

@@ -52,13 +52,13 @@ public static class LenderFigures
             High = figure == ReserveFigure.MaxLtv ? 1 : double.PositiveInfinity,
             Remedy = "add the totals, caps, rates or depth that it needs to the file of assets",
             UnboundedRemedy = GetUnboundedRemedy(figure),
+            Goal = figure.Goal,
         };
         return figure != ReserveFigure.FailureLoss ? exact : exact with
         {
             Label = $"loss if {asset.Name} fails",
             IsExemptFromWildcard = MajorAssets.Contains(asset) || !MayBackLoans(stated, asset),
-            Lead = $"If {asset.Name} fails, lenders can lose",
-            Caveat = "Faults in code, keys and oracles are not covered.",
+            Caveat = "Faults in code, keys, oracles",
             FailedAsset = asset.Name,
         };
     }

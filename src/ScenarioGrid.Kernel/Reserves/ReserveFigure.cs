@@ -1,3 +1,4 @@
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
@@ -15,6 +16,12 @@ namespace ScenarioGrid.Kernel.Reserves;
 public sealed record ReserveFigure(
     string Name, string Label, UnitInfo? Unit, string Definition, Func<BookReserves, Reserve, double?> Compute)
 {
+    /// <summary>The side of a trade-off to which the figure belongs.</summary>
+    public MeasureGoal Goal =>
+        new[] { FailureLoss, DebtBacked, DebtBackedShare, LargestPosition, SaleWithinBonus }.Contains(this)
+            ? MeasureGoal.Security
+            : MeasureGoal.CapitalEfficiency;
+
     /// <summary>The deposits divided by the supply cap.</summary>
     public static ReserveFigure SupplyCapUsage { get; } = new(
         "supplyCapUsage", "supply cap used", Fraction.Info,

@@ -339,6 +339,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     /// if the target multiple is reachable and the gain is positive.
     /// </summary>
     [Bounds(0, MaxSecurityMargin)] [DefinedWhen(nameof(MinimumLiquidity))]
+    [Goal(MeasureGoal.Security)]
     public Lane<Number> SecurityMargin { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     /// <summary>

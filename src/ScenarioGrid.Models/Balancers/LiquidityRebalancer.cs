@@ -214,6 +214,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     [Bounds(0)] [Outflow("usd")] public Lane<Usd> Deposited { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Total transfer cost.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] [Outflow("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Largest gap of any venue as a share of its target, averaged over time.</summary>

@@ -205,6 +205,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     /// fee.
     /// </summary>
     [Bounds(0, 1)] [DefinedWhen("RoutedOrders.SoldBase")] [DefinedWhen("RoutedOrders.SpentQuote")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
@@ -218,6 +219,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     /// <summary>Annualised value executed, net of slippage, divided by the value of the reserves.</summary>
     [MeanOver(nameof(Reserves), IsLevel = true)]
     [DisplayName("turnover of capital")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<PerYear> CapitalEfficiency { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Base in the sell orders that users cancelled.</summary>

@@ -135,6 +135,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     /// <summary>Cost of the proofs, which end when a shortfall is detected.</summary>
     [DisplayName("cost of proofs")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>

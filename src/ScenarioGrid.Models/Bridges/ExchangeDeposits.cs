@@ -198,6 +198,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 
     /// <summary>Probability that a double spend succeeds.</summary>
     [DisplayName("probability that a double spend succeeds")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> DoubleSpendProbability { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
@@ -214,6 +215,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 
     /// <summary>Value of deposits that are waiting because of the limit, a pause or a halt.</summary>
     [CensoredWhen(Closure.Flag)]
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a deposit is credited.</summary>
@@ -223,6 +225,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
 
     /// <summary>Capital cost of deposits that are queued or await confirmation.</summary>
     [CensoredWhen(Closure.Flag)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> WaitingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value taken by double spends.</summary>

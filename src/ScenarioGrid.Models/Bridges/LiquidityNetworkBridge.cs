@@ -151,6 +151,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
     /// <summary>Value that waits for liquidity or for the end of a stoppage.</summary>
     [CensoredWhen(Closure.Flag)]
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a transfer is paid out, including confirmations, stoppages and queueing.</summary>
@@ -172,11 +173,13 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     [ExpectedLoss] [Bounds(0)] public Lane<Usd> ExpectedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Capital cost of the pool.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cumulative capital cost of transfers that are queued or await confirmation.</summary>
     [DisplayName("cost of waiting capital")]
     [CensoredWhen(Closure.Flag)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>

@@ -207,9 +207,11 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     [Bounds(0)] public Lane<Gwei> HottestBaseFee { get; } = Lane.Output<Gwei>(0, Aggregation.Max);
 
     /// <summary>Gas used by all shards, divided by their total gas limit.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0, 1)] public Lane<Fraction> Throughput { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Transactions abandoned in this tick after being outbid, on all shards.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Transactions executed in the tick, on all shards.</summary>
@@ -227,6 +229,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     public Lane<Fraction> CrossShardShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Transactions in this tick that succeeded on one shard and failed on the other, on all shards.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Count> FailedMessages { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <inheritdoc/>

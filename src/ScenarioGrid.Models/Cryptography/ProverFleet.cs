@@ -148,6 +148,7 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     [Bounds(0)] public Lane<Gas> Load { get; } = Lane.Output<Gas>();
 
     /// <summary>Gas of closed batches that are not yet proven.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Gas> Queue { get; } = Lane.Output<Gas>(0, Aggregation.Max);
 
     /// <summary>
@@ -156,12 +157,14 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
     [Bounds(0)] public Lane<Second> Latency { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Cost of all machines, online or not, and of verifying the finished proofs.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> ProvingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Annual rate at which all proof systems are broken at the same time.</summary>
     [Bounds(0)] public Lane<PerYear> Breaks { get; } = Lane.Output<PerYear>(0, Aggregation.Mean);
 
     /// <summary>Cost of forging a proof.</summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> ForgeryCost { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     private double WrapSeconds => Math.Max(_first.WrapSeconds, _second.WrapSeconds);

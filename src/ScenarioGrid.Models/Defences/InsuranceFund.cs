@@ -154,10 +154,12 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
 
     /// <summary>Return that capital providers require on the remaining capital.</summary>
     [DisplayName("cost of capital")] [Bounds(0)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> CapitalCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Premiums and the return on capital.</summary>
     [DisplayName("cost of cover")] [Bounds(0)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> CoverCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cost of cover so far.</summary>

@@ -132,6 +132,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     public Lane<Usd> StolenBefore { get; } = Lane.State<Usd>();
 
     /// <summary>Number of pauses started although nothing had been stolen since the previous pause.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Count> FalsePauses { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <inheritdoc/>

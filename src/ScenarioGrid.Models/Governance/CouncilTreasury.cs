@@ -132,6 +132,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
     /// <summary>Time for which the funds, net of unpaid bills, cover the expenses, capped at ten years.</summary>
     [PaidFrom("funds", "unpaid")]
+    [Goal(MeasureGoal.Security)]
     [Reserve] [Bounds(0, 315_360_000)] public Lane<Second> Runway { get; } = Lane.Output<Second>(0, Aggregation.Min);
 
     /// <summary>

@@ -174,6 +174,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
     /// time to write the fix.
     /// </summary>
     [DisplayName("time to ship a fix")] [Bounds(0)]
+    [Goal(MeasureGoal.Security)]
     public Lane<Second> FixTime { get; } = Lane.Output<Second>(p.ComputeFixTime(), Aggregation.Final);
 
     /// <summary>Probability that the council misses an incident.</summary>

@@ -278,6 +278,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [Bounds(0, 0.05)] public Lane<Fraction> Fee { get; } = Lane.Output<Fraction>(p.TradeFee);
 
     /// <summary>Market value of the larger side.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> OpenInterest { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>
@@ -295,6 +296,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     /// <summary>Share of the requested volume that was rejected because of the caps or while trading stopped.</summary>
     [DisplayName("share of trades rejected")] [MeanOver(nameof(RequestedVolume))]
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0, 1)] public Lane<Fraction> RejectedShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Trading and borrowing fees that the pool earned, except from arbitrageurs and manipulators.</summary>
@@ -304,6 +306,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [PaidFrom("pool", "unpaid")]
     [BorneBy("liquidity providers", "providerLoss", "pool", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value taken by manipulation")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> Manipulated { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

@@ -177,6 +177,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     public Lane<Usd> InitialMakerEquity { get; } = Lane.State<Usd>(1);
 
     /// <summary>Initial collateral plus insurance fund, per dollar of open interest.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Notional value at the market price of the positions taken over, or bankrupt at the end.</summary>
@@ -185,6 +186,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
 
     /// <summary>Share of the market makers' options taken over by liquidators, or bankrupt at the end.</summary>
     [DisplayName("share of makers closed")] [CreditLoss]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> MakersClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of their initial equity that market makers have lost. A negative value is a profit.</summary>

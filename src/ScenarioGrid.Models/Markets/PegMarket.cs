@@ -287,6 +287,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     [Balance("base")] public Lane<Token> Holders { get; } = Lane.State<Token>();
 
     /// <summary>Tokens waiting for redemption.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Balance("base")] [Bounds(0)] public Lane<Token> Queue { get; } = Lane.Output<Token>(0, Aggregation.Max);
 
     /// <summary>Tokens redeemed in the tick.</summary>
@@ -314,6 +315,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Time during which the discount to par exceeds the run threshold.</summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Second> DepegTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>Price of the seigniorage token. With reserve backing, it stays at its initial value.</summary>

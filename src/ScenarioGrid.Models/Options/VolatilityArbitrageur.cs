@@ -140,6 +140,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
     public Lane<Volatility> VolatilityError { get; } = Lane.Output<Volatility>(0, Aggregation.Max);
 
     /// <summary>Number of quotes traded.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     Lane IModelReader.ModelSource => MarketVariance;

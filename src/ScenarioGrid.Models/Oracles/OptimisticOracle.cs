@@ -139,6 +139,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     [Bounds(0)] public Lane<Count> Disputed { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Cost of running the watchers.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> WatchingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>

@@ -347,6 +347,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
     [Bounds(0)] public Lane<Count> Pushes { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Gas paid for pushes.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> PushCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>True while too few nodes are up to produce a report. As a measure, the share of time.</summary>

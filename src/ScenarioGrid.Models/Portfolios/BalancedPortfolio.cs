@@ -143,6 +143,7 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
     [Bounds(0, 100)] public Lane<Number> TokenWeight { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Annualised standard deviation of the portfolio's returns relative to the target's returns.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Volatility> TrackingError { get; } = Lane.Output<Volatility>(0, Aggregation.Final);
 
     /// <summary>True once lenders have liquidated the portfolio.</summary>

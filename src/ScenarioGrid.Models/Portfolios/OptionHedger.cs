@@ -161,6 +161,7 @@ public sealed class OptionHedger : QuotingComponent
 
     /// <summary>Spreads, fees and gas paid on option trades.</summary>
     [DisplayName("cost of trading options")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> OptionCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <inheritdoc/>

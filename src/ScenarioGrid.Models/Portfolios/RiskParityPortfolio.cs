@@ -229,6 +229,7 @@ public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Comp
 
     /// <summary>Cost of trades relative to the market price without their impact, including fees.</summary>
     [DisplayName("cost of rebalancing")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     LaneList IMarketObserver.ObservedPrices => Prices;

@@ -140,6 +140,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     /// <summary>Time until dollars and ether run out, or the length of the run if they do not.</summary>
     [DisplayName("time that dollars and ether last")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Second> SurvivalTime { get; } = Lane.Output<Second>(0, Aggregation.Final);
 
     /// <summary>
@@ -147,6 +148,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// less the proceeds. It excludes other price moves, and the fall in value of the tokens that are kept.
     /// </summary>
     [DisplayName("cost of selling")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> SaleCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Value of dollars, ether and native tokens at the venues' prices, less the expenses due.</summary>
@@ -155,6 +157,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     /// <summary>Value of dollars and ether at its venue's price, less the expenses due. It can be negative.</summary>
     [Peak(IsLowest = true)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> LiquidReserves { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>

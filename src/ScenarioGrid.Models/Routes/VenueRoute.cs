@@ -175,6 +175,7 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent, IDep
 
     /// <summary>Largest execution shortfall relative to the pre-trade spot price, including fees.</summary>
     [Bounds(0, 1)] [DefinedWhen(nameof(SoldBase))] [DefinedWhen(nameof(SpentQuote))]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>

@@ -99,6 +99,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     [Bounds(0)] public Lane<Gas> AccountGas { get; } = Lane.Output<Gas>(0, Aggregation.Final);
 
     /// <summary>Worst-case pricing error of an account, with all prices wrong in the same direction.</summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> PriceError { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Gas cost of one liquidation.</summary>
@@ -108,6 +109,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     public FlagLane FitsGasLimit { get; } = FlagLane.Output(true, Aggregation.Final);
 
     /// <summary>Share of liquidations that are included on chain within one block.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> InclusionShare { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Share of liquidations that are included in any of the blocks of this tick.</summary>

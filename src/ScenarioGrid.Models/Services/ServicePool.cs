@@ -322,14 +322,17 @@ public sealed class ServicePool : Component
 
     /// <summary>Share of critical attempts that are rejected or lost.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(CriticalAttempts))]
+    [Goal(MeasureGoal.Scalability)]
     public Lane<Fraction> CriticalRejectShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Share of attempts that are rejected.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Attempts))]
+    [Goal(MeasureGoal.Scalability)]
     public Lane<Fraction> RejectShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Share of attempts that time out, because the answer is late or never arrives.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Attempts))]
+    [Goal(MeasureGoal.Scalability)]
     public Lane<Fraction> TimeoutShare { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>
@@ -345,6 +348,7 @@ public sealed class ServicePool : Component
 
     /// <summary>Share of attempts that are answered before the timeout.</summary>
     [Bounds(0, 1)] [MeanOver(nameof(Attempts))]
+    [Goal(MeasureGoal.Scalability)]
     public Lane<Fraction> Availability { get; } = Lane.Output<Fraction>(1, Aggregation.Mean);
 
     /// <summary>
@@ -375,6 +379,7 @@ public sealed class ServicePool : Component
     /// Time needed to clear queued requests and pending retries once the load is back at baseLoad and all servers in
     /// use work. It is capped at one day.
     /// </summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, MaxDelay)] public Lane<Second> DrainTime { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Number of requests in the tick that were served by a compromised server.</summary>

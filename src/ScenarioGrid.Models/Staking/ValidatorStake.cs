@@ -280,6 +280,7 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
 
     /// <summary>Staked tokens.</summary>
     [DisplayName("staked tokens")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Token> Staked { get; } = Lane.Output<Token>(0, Aggregation.Final);
 
     /// <summary>Staked tokens that are in the exit queue or unbonding.</summary>

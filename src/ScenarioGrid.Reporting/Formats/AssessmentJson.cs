@@ -36,7 +36,7 @@ public static class AssessmentJson
     }
 
     /// <summary>Converts a check of the time step. A number that is not finite becomes null.</summary>
-    private static JsonObject ToJson(TimeStepCheck check) => new()
+    internal static JsonObject ToJson(TimeStepCheck check) => new()
     {
         ["fineTick"] = check.Tick,
         ["fineStressTick"] = check.StressTick,

@@ -2,11 +2,13 @@ using System.Text;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>The decision memo as a forum post, in the Markdown that Discourse and GitHub both render.</summary>
+/// <summary>The summary as a forum post, in the Markdown that Discourse and GitHub both render.</summary>
 [ReportFormat("md")]
 internal sealed class MarkdownReport : ReportFormat
 {
@@ -14,75 +16,24 @@ internal sealed class MarkdownReport : ReportFormat
 
     public override void Write(ReportData data, Stream to)
     {
-        var memo = DecisionMemo.Create(data);
-        memo = memo.IsPost ? memo.MoveAdviceToAppendix() : memo;
-        string[] morePaths = memo.MorePaths is { } note ? [Format(note)] : [];
-        var headline = Escape($"{memo.Label}: {memo.Title}");
-        List<string> paragraphs =
-        [
-            memo.IsTitledByChange ? $"## {headline}" : $"## {Escape(data.Campaign.Name)}\n\n**{headline}**",
-            Escape(string.Join(' ', memo.Verdict.Prepend(new Note(memo.Screen.Scenario))).Trim()),
-            .. morePaths,
-            .. FormatDescription(memo),
-            .. FormatScreen(memo),
-            .. FormatIntroduction(memo),
-        ];
-        paragraphs.AddRange(memo.BlocksBeforeChart.SelectMany(Format));
-        paragraphs.Add($"![Chart]({DecisionMemo.ChartFileName}.png)");
-        paragraphs.AddRange(memo.BlocksAfterChart.Except(GetLeadingBlocks(memo)).SelectMany(Format));
-        if (memo.IsPost && FormatCaveats(memo, "- ") is [_, ..] caveats)
-        {
-            paragraphs.AddRange("### Caveats", string.Join('\n', caveats));
-        }
-
+        const string Opening = "These are model results for the scenario below, not a forecast. Each limit is shown in "
+            + "its worst tested case: ✓ holds at 95% confidence, ✗ is breached, and ? is open.";
+        var summary = RunSummary.Create(data);
+        var screen = new SummaryScreen(summary);
+        var evidence = new EvidenceBlocks(data);
+        List<string> paragraphs = [$"## {Escape(screen.Title)}", Escape(summary.Description), Opening];
+        paragraphs.Add(Format([new("Campaign", [summary.Campaign, screen.Scope]), .. screen.Scenario]));
+        paragraphs.AddRange(SummaryTables.Limits(screen).Tables.Select(Format));
+        paragraphs.Add(Format([.. screen.Findings, screen.Checks]));
+        paragraphs.AddRange(evidence.Exposure().Concat(evidence.Specification()).SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
-        paragraphs.AddRange(memo.IsPost ? memo.AppendixBlocks.SelectMany(Format).Append("### Notes") : []);
-        paragraphs.Add(string.Join('\n', MemoAppendix.GetSentences(data, memo).Select(text => $"- {Escape(text)}")));
-        paragraphs.AddRange(MemoAppendix.GetTables(data).Select(Format));
+        paragraphs.AddRange(evidence.Appendix(summary).SelectMany(Format));
         paragraphs.Add("</details>\n");
-        to.Write(Encoding.UTF8.GetBytes(string.Join("\n\n", paragraphs)));
+        to.Write(Encoding.UTF8.GetBytes(string.Join("\n\n", paragraphs.Where(text => text.Length > 0))));
     }
 
-    private static MemoBlock[] GetLeadingBlocks(DecisionMemo memo) => memo.Screen.LeadsWithRoutes ? [memo.Routes] : [];
-
-    private static List<string> FormatScreen(DecisionMemo memo)
-    {
-        var screen = memo.Screen;
-        List<string> paragraphs = [.. screen.FigureTables.Select(Format), .. GetLeadingBlocks(memo).SelectMany(Format)];
-        if (screen.Map is { } map)
-        {
-            var caption = Escape($"{map.Caption}. Columns: {map.ColumnTitle}");
-            paragraphs.AddRange($"### {MapPanel.Title}", caption, Format(map.Table), Escape(map.Legend));
-        }
-
-        if (screen.Options is { } options)
-        {
-            var table = Format(options.ToTable(hasBars: false));
-            paragraphs.AddRange($"### {OptionsPanel.Title}", Escape(options.Caption), table, Escape(options.Legend));
-        }
-
-        paragraphs.AddRange(screen.Breaks.Select(list => $"**{list.Heading}** {Escape(list.JoinClauses())}."));
-        return paragraphs.FindAll(text => text.Length > 0);
-    }
-
-    private static string[] FormatDescription(DecisionMemo memo)
-    {
-        var text = memo.IsPost ? memo.Description : $"{memo.Description} ({memo.Scope})".TrimStart();
-        return text.Length == 0 ? [] : [$"*Scenario:* {Escape(text)}"];
-    }
-
-    private static string[] FormatIntroduction(DecisionMemo memo) => memo switch
-    {
-        { IsPost: false } => FormatCaveats(memo, "> **Caveat:** "),
-        { Effects.Count: 0 } => [],
-        _ => [Escape(string.Join(' ', memo.Effects))],
-    };
-
-    private static string[] FormatCaveats(DecisionMemo memo, string prefix)
-    {
-        string[] loss = memo.UncoveredLoss is { } uncovered ? [Format(uncovered)] : [];
-        return [.. memo.Caveats.Select(caveat => prefix + Escape(caveat.ToString())), .. loss];
-    }
+    private static string Format(LabelledRow[] rows) => string.Join('\n', rows.Where(row => row.Items.Count > 0)
+        .Select(row => $"- **{Escape(row.Label)}:** {string.Join(" · ", row.Items.Select(Format))}"));
 
     private static IEnumerable<string> Format(MemoBlock block)
     {

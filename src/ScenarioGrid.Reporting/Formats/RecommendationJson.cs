@@ -16,8 +16,7 @@ internal static class RecommendationJson
     public static JsonObject Convert(ReportData data)
     {
         var choice = GetChoice(data);
-        var isWithheld = data.Assessment is { JudgesProposal: true, Status: not RunStatus.Pass };
-        var action = isWithheld || choice is null ? RecommendedAction.None : choice.Action;
+        var action = data.Action;
         return new JsonObject
         {
             ["action"] = ToCode(action),

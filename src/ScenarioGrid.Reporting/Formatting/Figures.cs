@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -7,7 +8,7 @@ using ScenarioGrid.Kernel.Units;
 namespace ScenarioGrid.Reporting.Formatting;
 
 /// <summary>The formatting of results, with three significant digits unless a limit requires more.</summary>
-public static class Figures
+public static partial class Figures
 {
     /// <summary>The size from which a stored exact figure stands for one that nothing bounds.</summary>
     internal const double MinUnlimited = 1e29;
@@ -85,6 +86,10 @@ public static class Figures
         double.PositiveInfinity => "unbounded",
         _ => Format(value.Value, unit),
     };
+
+    /// <summary>Shortens formatted figures for the first screen, as in "$12M" and "5%".</summary>
+    public static string Compact(string text) =>
+        DollarAmount().Replace(text, "$$$1").Replace(" %", "%", StringComparison.Ordinal);
 
     /// <summary>Formats an amount of money.</summary>
     public static string FormatDollars(double value) => Format(value, Usd.Info);
@@ -226,7 +231,7 @@ public static class Figures
         return ($"{FormatNumber(number)}{(hasMagnitude ? "" : " ")}{display.Name}".TrimEnd(), number * display.Factor);
     }
 
-    private static double RoundNumber(double value, int digits, Rounding rounding)
+    internal static double RoundNumber(double value, int digits, Rounding rounding)
     {
         var nearest = QuantityFormat.Rounded(value, digits);
         if (Axis.IsSame(nearest, value) || (int)rounding * (nearest - value) >= 0)
@@ -256,7 +261,10 @@ public static class Figures
         _ => number.ToString("0.################e0", CultureInfo.InvariantCulture),
     };
 
-    private enum Rounding
+    [GeneratedRegex(@"(?<![\w.,])(\d[\d.,]*[kMBT]?) USD\b")]
+    private static partial Regex DollarAmount();
+
+    internal enum Rounding
     {
         Down = -1,
         Nearest = 0,

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -12,6 +12,7 @@ namespace ScenarioGrid.Reporting.Memo;
 internal static partial class AssumptionsBlock
 {
     private const int MaxDefinitionWords = 23;
+    private const double MostPaths = 0.5;
 
     public static MemoBlock Create(MemoContext context)
     {
@@ -37,9 +38,35 @@ internal static partial class AssumptionsBlock
         notes.Add(new MemoNote("Inputs", DescribeOrigins(inputs)));
         notes.AddRange(DataNotes.Create(context.Campaign));
         notes.AddRange(ShockSummary.GetNotes(context.Campaign));
-        notes.AddRange(DescribeAdaptation(context.Campaign));
         notes.AddRange(ranges.Select(range => Define(campaign, range)));
         return new MemoBlock("assumptions", "Assumptions", table.Build(), notes);
+    }
+
+    /// <summary>States the result for the tightest limit when the assumed inputs vary.</summary>
+    public static string Describe(MemoContext context, AssumptionCheck check)
+    {
+        if (check.Error is { } error)
+        {
+            return $"Other plausible values cannot be simulated. {error.TrimEnd('.')}.";
+        }
+
+        var limit = context.Limits[check.Limit];
+        var inputs = check.ListedValues.Count > 0 ? "At the worst listed assumptions" : "When assumptions vary";
+        var place = check.StressCase is null ? "" : " under stress";
+
+        // A percentile from few paths is rough, so the share of breaches is preferred unless most paths breach.
+        if (check.BreachShare is not ({ } share and < MostPaths))
+        {
+            var statistic = MeasureLabels.Get(context.Campaign, limit.Measure, limit.Statistic);
+            return $"{inputs}{place}, {statistic} is {limit.Format(check.Value)} (limit {limit.LimitText}).";
+        }
+
+        var allowed = QuantityFormat.Rounded(limit.Limit!.GetToleratedShare(), 6);
+        var measure = MeasureLabels.Get(context.Campaign, limit.Measure);
+        var bound = Figures.FormatExact(limit.Limit.Limit, limit.Unit);
+        return $"{inputs}{place}, {measure} is {(limit.IsHigherBetter ? "below" : "above")} {bound} on "
+            + $"{Figures.Format(share, Fraction.Info, allowed)} of paths "
+            + $"({Figures.FormatExact(allowed, Fraction.Info)} allowed).";
     }
 
     private static MemoNote Describe(MemoContext context, EvaluatedCell cell)
@@ -52,9 +79,9 @@ internal static partial class AssumptionsBlock
         var scope = $"{inputs} for {context.Name(cell)} in {context.NameCase(check.StressCase)}{end}.";
         var text = check switch
         {
-            { Error: not null } => ConditionalVerdict.DescribeResult(context, check),
+            { Error: not null } => Describe(context, check),
             { Inputs: 0 } => $"No input of {context.Name(cell)} has a range of plausible values.",
-            _ => $"{scope} {ConditionalVerdict.DescribeResult(context, check)}",
+            _ => $"{scope} {Describe(context, check)}",
         };
         return new MemoNote("Assumptions", text);
     }
@@ -68,22 +95,6 @@ internal static partial class AssumptionsBlock
         var meaning = sentence.Length == 0 ? "" : $" {Prose.Shorten($"{sentence}.", MaxDefinitionWords)}";
         var key = campaign.Assumptions.FirstOrDefault(axis => axis.Sets(input.Key))?.Name ?? input.Key;
         return new MemoNote("Definition", $"{key}:{meaning}".TrimEnd(':'));
-    }
-
-    /// <summary>States that the results describe the long run, if positions follow the swept parameters.</summary>
-    private static IEnumerable<MemoNote> DescribeAdaptation(Campaign campaign)
-    {
-        string[] switches = [WellKnownNames.Parameters.BorrowersAdapt, WellKnownNames.Parameters.TradersAdapt];
-        bool Adapts(InstanceSpec spec) =>
-            switches.Select(spec.Kind.IndexOf).Any(index => index >= 0 && spec.Values[index] != 0);
-        var names = campaign.Instances.Where(Adapts).Select(spec => Prose.Quote(spec.Name)).ToList();
-        if (names.Count > 0)
-        {
-            var owners = MemoContext.Shorten(Prose.List(names));
-            yield return new MemoNote("Long run", $"The positions in {owners} are assumed to have adapted to each "
-                + "threshold or margin. The figures do not describe the time just after a change.")
-            { Rank = CaveatRank.Scope };
-        }
     }
 
     private static string DescribeOrigins(CampaignInputs inputs)

@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>The role of a configuration in a memo. The memo prints the name of the member.</summary>
-internal enum CellRole
+/// <summary>The role of a configuration in the summary of a run.</summary>
+public enum CellRole
 {
     Current,
     Scenario,
@@ -10,4 +10,8 @@ internal enum CellRole
     Recommended,
     Example,
     Closest,
+    TooTight,
+    TooLoose,
+    Lower,
+    Higher,
 }

@@ -15,7 +15,7 @@ internal static class DataNotes
 
     /// <summary>Returns the totals of a campaign's books.</summary>
     public static IEnumerable<MemoNote> Create(Campaign campaign) =>
-        campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).SelectMany(DescribeBook);
+        campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).Select(DescribeBook);
 
     /// <summary>Returns loading's warnings with one code, without the advice to the file's author.</summary>
     public static IEnumerable<string> GetWarnings(Campaign campaign, string code = "ASSUMPTION") => campaign.Warnings
@@ -47,7 +47,7 @@ internal static class DataNotes
     public static bool HasMergedAccounts(Campaign campaign) => campaign.Inputs.Any(IsMerged)
         && campaign.Instances.SelectMany(spec => spec.Kind.Data).Any(data => data is PositionBook { Pricing: null });
 
-    private static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
+    public static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
 
     /// <summary>Returns one list of the selected instances in lenders' slots, or nothing if there are none.</summary>
     private static string[] ListUsedByLenders(Campaign campaign, Func<InstanceSpec, bool> isSelected)
@@ -59,7 +59,7 @@ internal static class DataNotes
         return names.Count == 0 ? [] : [$"the {MemoContext.Shorten(Prose.List(labels), maxWords: 12)}"];
     }
 
-    private static IEnumerable<MemoNote> DescribeBook(InputTable book)
+    private static MemoNote DescribeBook(InputTable book)
     {
         string Dollars(string name) => Figures.FormatDollars(GetFigure(book, name));
         var borrowers = Prose.Count((int)GetFigure(book, BorrowerCount), "borrower");
@@ -70,12 +70,7 @@ internal static class DataNotes
             text += " The figures for bad debt include this existing shortfall.";
         }
 
-        yield return new MemoNote("Book", text);
-        if (IsMerged(book))
-        {
-            var rows = Prose.Count((int)GetFigure(book, RowCount), "row");
-            yield return new("Book", $"Merging into {rows} can hide small amounts.") { Rank = CaveatRank.Background };
-        }
+        return new MemoNote("Book", text);
     }
 
     private static double GetFigure(InputTable input, string name) =>

@@ -1,14 +1,14 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>The instances with the largest mean losses, if several lose. See <see cref="InstanceLoss"/>.</summary>
+/// <summary>Every instance that loses, with the largest mean first. See <see cref="InstanceLoss"/>.</summary>
 internal sealed class LossesBlock
 {
-    private const int MaxRows = 10;
     private const int MaxTotals = 3;
 
     /// <summary>The measures in which an attack divides a theft between its victims, without overlap.</summary>
@@ -34,16 +34,16 @@ internal sealed class LossesBlock
         var ranked = _losses.SelectMany(losses => losses).Where(loss => loss.IsMaterial)
             .OrderByDescending(loss => loss.Mean).DistinctBy(loss => loss.Measure).ToList();
         var thefts = _context.Campaign.Instances.Where(spec => spec.Kind.IsAttack).SelectMany(DescribeVictims);
-        var block = new MemoBlock("losses", "Who loses", [], [.. thefts.Take(MaxTotals)]);
-        return ranked.DistinctBy(loss => loss.Instance.Name).Count() < 2
+        var block = new MemoBlock("losses", "Who loses", [], [.. thefts]);
+        return ranked.Count == 0
             ? block
             : block with { Tables = CreateTable(ranked), Notes = [DescribeTotals(ranked), .. block.Notes] };
     }
 
     private IReadOnlyList<MemoTable> CreateTable(List<InstanceLoss> ranked)
     {
-        var table = new TableBuilder<InstanceLoss>(ranked.Take(MaxRows));
-        table.AddText($"Largest of {ranked.Count} losses", loss => loss.Instance.Name);
+        var table = new TableBuilder<InstanceLoss>(ranked);
+        table.AddText("Instance", loss => loss.Instance.Name);
         table.AddText("Chain", loss => InstanceLoss.GetChain(loss.Instance) ?? "", isOptional: true);
         table.AddText("Type", loss => loss.Type);
         string Format(EvaluatedCell cell, InstanceLoss row, Func<InstanceLoss, double> getValue) => _losses[cell.Index]

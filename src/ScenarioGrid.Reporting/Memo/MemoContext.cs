@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Memo;
 
@@ -133,7 +134,7 @@ internal sealed class MemoContext
         .First();
 
     /// <summary>Returns true for a limit on a figure that a verdict states in a sentence of its own.</summary>
-    public bool HasOwnSentence(Criterion limit) => Campaign.Measures[limit.Measure].Figure?.Lead is not null;
+    public bool HasOwnSentence(Criterion limit) => Campaign.Measures[limit.Measure].Figure?.Caveat is not null;
 
     /// <summary>Describes the tightest limit, as in "Bad debt, VaR 99: 12.3M USD (limit &lt; 12M USD)".</summary>
     public string DescribeTightestLimit(IReadOnlyList<LimitVerdict> verdicts)

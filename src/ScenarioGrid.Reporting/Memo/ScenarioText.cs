@@ -59,7 +59,7 @@ internal sealed class ScenarioText(MemoContext context, EvaluatedCell cell)
     private string DescribeStresses()
     {
         var phrases = new StressPhrases(new ScenarioInputs(Campaign, cell.Settings));
-        var clauses = phrases.DescribeScenario();
+        var clauses = phrases.List(Campaign.NamedCases[0]);
         return clauses.Count == 0
             ? $"over {Prose.Duration(Campaign.Grid.Horizon)} without a scripted shock"
             : $"if {Prose.List(clauses)}";

@@ -53,6 +53,6 @@ internal sealed class StatedFigures(MemoContext context, EvaluatedCell cell)
         var direction = GetRise(limit) > 0 ? "up" : "down";
         var change = before == amount ? "" : $", {direction} from {before}";
         var bound = Figures.FormatExact(limit.Limit!.Limit, limit.Unit);
-        return $"{GetFigure(limit).Lead} {amount}{change} (limit {bound}).";
+        return $"{GetFigure(limit).Label} {amount}{change} (limit {bound}).";
     }
 }

@@ -14,26 +14,23 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     private const string AnyLevel = "\u2026";
 
     private const string TargetToken = "{target}";
-    private const int MaxClauses = 4;
 
     private Campaign Campaign => inputs.Campaign;
 
-    /// <summary>Returns the clauses of all crises, shocks and attacks. Equal shocks share one clause.</summary>
-    public List<string> DescribeScenario()
+    /// <summary>Returns a clause for every shock, crisis and attack of a case. Equal shocks share one.</summary>
+    public List<string> List(NamedCase named)
     {
         // Prices come first, because the other shocks mostly amplify their moves.
-        var moves = inputs.ActiveShocks.Where(MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
-        var groups = moves.Concat(inputs.ActiveShocks.Where(shock => !MovesPrice(shock)))
+        var active = inputs.ActiveShocks.Where(shock => named.Includes(shock.Name)).ToList();
+        var moves = active.Where(shock => shock.MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
+        var groups = moves.Union(active)
             .GroupBy(shock => Describe(shock, inputs.GetSize(shock)) + DescribeOrder(shock, moves));
-        var shocks = groups.SelectMany(group => AddTargets(group.Key, [.. group])).ToList();
-        var crises = inputs.ActiveCrises.Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
-        var attacks = inputs.ActiveAttacks.Where(attack => !IsPartOfCrisis(attack.Time!)).Select(DescribeAttack);
-        var others = crises.Concat(attacks).Distinct().ToList();
-
-        var room = Math.Max(1, MaxClauses - others.Count);
-        var shown = shocks.Count > room ? room - 1 : room;
-        List<string> clauses = [.. shocks.Take(shown), .. others];
-        return shocks.Count > room ? [.. clauses, $"{shocks.Count - shown} more shocks occur"] : clauses;
+        var shocks = groups.SelectMany(group => AddTargets(group.Key, [.. group]));
+        var crises = inputs.ActiveCrises.Where(crisis => named.Includes(crisis.Name))
+            .Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
+        var attacks = inputs.ActiveAttacks.Where(a => named.Includes(a.Name) && !IsPartOfCrisis(a.Time!));
+        static string Capitalise(string text) => text.Split(' ')[0].Any(char.IsUpper) ? text : Prose.Capitalise(text);
+        return [.. crises.Concat(shocks).Union(attacks.Select(DescribeAttack)).Select(Capitalise).Select(Figures.Compact)];
     }
 
     /// <summary>Returns the clause for one level of an axis, or the title of the axis if the level is null.</summary>
@@ -116,7 +113,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
 
         var delay = inputs.GetLatestOnset(shock.Name) - inputs.GetLatestOnset(moves[0].Name);
         var reference = index == 1 ? "later" : "after the first";
-        return delay > 0 ? $" (starting {Prose.Duration(delay)} {reference})" : " (starting together)";
+        return delay > 0 ? $" (starting {Prose.Duration(delay)} {reference})" : "";
     }
 
     private string DescribeChance(ShockSpec shock) => inputs.MayNotOccur(shock.Name) ? " on some paths" : "";
@@ -148,7 +145,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         var means = FindResource(attack.Name) is { } resource
             ? $" ({resource.Name} {Figures.FormatDollars(resource.Dollars)})"
             : "";
-        return $"{AddArticle(attack.Kind.Name)} attack starts{means}";
+        return $"{attack.Kind.Name} attack{means}";
     }
 
     /// <summary>Fills the declared phrase of a shock, apart from its target.</summary>

@@ -1,5 +1,3 @@
-using static ScenarioGrid.Reporting.Overview.FindingTopic;
-using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
@@ -10,6 +8,8 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
+using static ScenarioGrid.Reporting.Overview.FindingTopic;
+using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 
 namespace ScenarioGrid.Reporting.Overview;
 

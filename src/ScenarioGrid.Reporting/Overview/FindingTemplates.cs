@@ -1,4 +1,3 @@
-using static ScenarioGrid.Reporting.Overview.FindingTopic;
 using System.Globalization;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
@@ -6,10 +5,10 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
+using static ScenarioGrid.Reporting.Overview.FindingTopic;
 
 namespace ScenarioGrid.Reporting.Overview;
 

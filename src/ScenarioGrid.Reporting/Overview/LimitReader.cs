@@ -125,14 +125,20 @@ internal sealed class LimitReader(ReportData data)
         var rows = evidence.Checks.Where(check => check.Cell == cell.Index).SelectMany(check => check.Results);
         var findings = rows.Select(row => row.Reason).OfType<Finding>().Concat(data.Assessment.Findings.Where(
             finding => finding.Code == FindingCode.TimeStepChangesVerdict && finding.Cell == cell.Index));
+        foreach (var row in rows)
+        {
+            foreach (var later in row.LaterValues.Where(later => later.Limit == limit))
+            {
+                yield return Create(later.Value, ReadingSource.AfterHorizon, row.Case.StressCase, Verdict.Pass);
+            }
+        }
+
         var text = Limits[limit].Expression;
         foreach (var finding in findings)
         {
             double Get(string figure) => finding.GetFigure(figure) ?? double.PositiveInfinity;
             var reading = finding.Code switch
             {
-                FindingCode.LaterLoss when finding.GetFigure(text) is { } later =>
-                    Create(later, ReadingSource.AfterHorizon, finding.Parent, Verdict.Pass),
                 _ when finding.Subject != text => null,
                 FindingCode.HorizonTooShort => Create(Get("value"), ReadingSource.AfterHorizon, finding.Parent),
                 FindingCode.PeakExceedsLimit => Create(Get("peak"), ReadingSource.Peak, finding.Parent),

@@ -1,5 +1,3 @@
-using static ScenarioGrid.Reporting.Overview.FindingTopic;
-using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 using System.Reflection;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Exposure;
@@ -11,6 +9,8 @@ using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
+using static ScenarioGrid.Reporting.Overview.FindingTopic;
+using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 
 namespace ScenarioGrid.Reporting.Overview;
 

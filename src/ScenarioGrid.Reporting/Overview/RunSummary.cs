@@ -69,6 +69,10 @@ public sealed record RunSummary(
     [JsonPropertyName("cells")]
     public required IReadOnlyList<ConfigurationSummary> Configurations { get; init; }
 
+    /// <summary>The recommendation and the evidence, which only report.json adds to the summary.</summary>
+    [JsonExtensionData]
+    public Dictionary<string, object?>? Evidence { get; init; }
+
     /// <summary>Today's configuration, or null without one.</summary>
     [JsonIgnore]
     public ComparedColumn? Today => Columns.FirstOrDefault(column => column.Role == CellRole.Current);

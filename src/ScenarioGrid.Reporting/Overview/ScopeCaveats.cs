@@ -1,5 +1,3 @@
-using static ScenarioGrid.Reporting.Overview.FindingTopic;
-using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.StressMaps;
@@ -9,6 +7,8 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
+using static ScenarioGrid.Reporting.Overview.FindingTopic;
+using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 
 namespace ScenarioGrid.Reporting.Overview;
 

@@ -50,6 +50,7 @@ internal static class CampaignKeywords
         new("current", "The configuration that is deployed now, used as the baseline.", "current: {twap.window: 30m}"),
         new("change", "The largest change of a setting in one proposal. A larger change is split into a next step and "
             + "a target.", "vaults.liquidationThreshold: {step: 3 points}"),
+        new("goals", "The side of the trade-off on which reports show a measure.", "bridge.queue: scalability"),
         new("labels", "The names of settings in reports.", "guard.governance: Who may pause"),
         new("measures", "Custom measures, defined as sums of other measures.", "loss: vaults.badDebt + bridge.stolen"),
         new("costs", "Losses and expenses in USD, which the report breaks down and totals.", "debt: vaults.badDebt"),

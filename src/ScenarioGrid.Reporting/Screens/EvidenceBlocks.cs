@@ -107,7 +107,7 @@ public sealed class EvidenceBlocks(ReportData data, string? runFolder = null)
         if (data.Outcome.Map is { } computed)
         {
             var map = new MapPanel(data.Campaign, computed);
-            var table = map.Table with { Caption = $"{map.Caption}. Columns: {map.ColumnTitle}" };
+            var table = map.Table with { Caption = $"{map.Caption}. Columns: {map.ColumnTitle}. {map.Banner}".TrimEnd() };
             blocks.Add(new MemoBlock("map", MapPanel.Title, [table], [new MemoNote("Legend", map.Legend)]));
         }
 

@@ -31,7 +31,8 @@ internal static class PegText
     private static string[] FormatRow(PegFailure peg) =>
         [peg.Factor, peg.BreachingDiscount is { } discount ? Percent(discount) : "none", Dollars(peg.LossIfWorthless)];
 
-    private static string Describe(PeggedCollateral peg, bool namesLender)
+    /// <summary>Returns the paragraph on one pegged collateral.</summary>
+    public static string Describe(PeggedCollateral peg, bool namesLender)
     {
         var name = namesLender ? $"{peg.Failure.Factor} in {peg.Lender}" : peg.Failure.Factor;
         var tested = peg.TestedDiscount switch

@@ -56,6 +56,14 @@ public sealed class ReportData : ResultLookup
 
     public IReadOnlyList<EvaluatedCell> Cells => Frontier.Cells;
 
+    /// <summary>The recommended action. An unreliable run and a proposal that does not pass have none.</summary>
+    internal RecommendedAction Action => Assessment switch
+    {
+        { Status: RunStatus.Incomplete or RunStatus.Disputed } => RecommendedAction.None,
+        { JudgesProposal: true, Status: not RunStatus.Pass } => RecommendedAction.None,
+        _ => Recommendation?.Action ?? RecommendedAction.None,
+    };
+
     /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
     public EvaluatedCell? Reported { get; }
 

@@ -163,8 +163,7 @@ public sealed record RunListItem(
 
             if (recommendation.GetProperty("reason").ToString().StartsWith("proposal-", StringComparison.Ordinal))
             {
-                var symbol = status[0];
-                return $"{symbol} {report.RootElement.GetProperty("memo").GetProperty("title")}";
+                return report.RootElement.GetProperty("title").ToString();
             }
 
             var name = recommendation.GetProperty("action").ValueEquals("none") ? "nearest to passing" : "recommended";

@@ -8,17 +8,9 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The labels of stress cases. Their names consist of keys, and remain in commands and data files.</summary>
 public static class StressCaseText
 {
-    /// <summary>The length to which a label is shortened within a sentence.</summary>
-    private const int MaxWords = 9;
-
     /// <summary>Returns the label of a stress case, such as "Pool liquidity 40M USD".</summary>
     public static string GetLabel(Campaign campaign, string name)
     {
-        if (campaign.StressCases.All is [.., { Settings: null } last] && last.Name == name)
-        {
-            return "All stresses together";
-        }
-
         var changes = FindChanges(campaign, name);
         var basis = campaign.StressCases.All.Any(c => c.Name == name && c.UsesMedians) ? " (median)" : "";
         return changes.Count == 0
@@ -28,7 +20,11 @@ public static class StressCaseText
 
     /// <summary>Returns the label of a stress case for use within a sentence.</summary>
     public static string GetPhrase(Campaign campaign, string name) =>
-        Prose.Shorten(SettingLabels.ToLowerCase(GetLabel(campaign, name)), MaxWords);
+        SettingLabels.ToLowerCase(GetLabel(campaign, name));
+
+    /// <summary>Returns the label of each uncertainty that differs from its value in the scenario.</summary>
+    internal static IEnumerable<string> ListChanges(Campaign campaign, double[] levels) =>
+        FindChanges(campaign.StressCases, levels).Select(change => Figures.Compact(Describe(campaign, change)));
 
     /// <summary>Returns the base case value of the only input that a stress case changes, if any.</summary>
     internal static string FormatBaseValue(Campaign campaign, string name) =>

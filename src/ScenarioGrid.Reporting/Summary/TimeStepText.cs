@@ -11,8 +11,6 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The sentences and tables that describe the check of the time step.</summary>
 public static class TimeStepText
 {
-    private const int MaxCaseWords = 6;
-
     /// <summary>
     /// Returns the sentences that open a report if its results depend on the time step or could not be checked.
     /// </summary>
@@ -57,9 +55,7 @@ public static class TimeStepText
             yield break;
         }
 
-        var differs = GetWarnings(campaign, assessment).Concat(GetUnresolved(campaign, assessment)).Any()
-            || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
-        var result = differs ? "" : " There is no material difference.";
+        var result = HasDifference(campaign, assessment) ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
             + $"{DescribeStep(campaign, check)}.{result}";
         foreach (var note in GetUnresolved(campaign, assessment))
@@ -67,6 +63,11 @@ public static class TimeStepText
             yield return note.ToString();
         }
     }
+
+    /// <summary>Returns true if any result may differ at the shorter tick.</summary>
+    internal static bool HasDifference(Campaign campaign, RunAssessment assessment) =>
+        GetWarnings(campaign, assessment).Concat(GetUnresolved(campaign, assessment)).Any()
+        || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
 
     /// <summary>Returns a warning if a shorter tick may change a verdict, although the check cannot show it.</summary>
     internal static IEnumerable<Note> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
@@ -164,7 +165,7 @@ public static class TimeStepText
     private static string DescribeCase(Campaign campaign, CheckedCase result, string? other = null) =>
         NameCell(campaign, result.Cell, other)
         + (result.StressCase is { } name
-            ? $" under {Prose.Shorten(StressCaseText.GetPhrase(campaign, name), MaxCaseWords)}"
+            ? $" under {StressCaseText.GetPhrase(campaign, name)}"
             : "");
 
     private static string DescribeStep(Campaign campaign, TimeStepCheck check)
@@ -180,7 +181,7 @@ public static class TimeStepText
     }
 
     /// <summary>Returns the settings that give a run at least the resolution of the check.</summary>
-    private static string GetAdvice(Campaign campaign, TimeStepCheck check)
+    internal static string GetAdvice(Campaign campaign, TimeStepCheck check)
     {
         var advice = $"scenario.tick: {FormatSetting(check.Tick)}";
         var shortest = campaign.Grid.ShortestTick;

@@ -59,6 +59,7 @@ internal sealed class TransferRecordFormat : IDataFormat
         var gapDays = (int)(gaps.DefaultIfEmpty().Max() / TransferRecord.DaySeconds);
         return new DataSummary("one history of transfers (the intervals omit its uncertainty)", figures)
         {
+            IsOneHistory = true,
             Warnings = gapDays > MaxGapDays
                 ? [$"{gapDays} days in a row have no transfer, and are replayed as calm days; check the dates"]
                 : [],

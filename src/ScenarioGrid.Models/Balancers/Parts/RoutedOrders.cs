@@ -23,6 +23,7 @@ public sealed class RoutedOrders : Part
     [Balance("usd")] [Bounds(0)] public Lane<Usd> BacklogQuote { get; } = Lane.Output<Usd>();
 
     /// <summary>Largest value of unfilled orders in the backlog.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> Backlog { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Base sent to venues in this tick.</summary>

@@ -277,6 +277,7 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Value of withdrawals that a limit, a hold or a stoppage keeps waiting.</summary>
     [CensoredWhen(Closure.Flag)]
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Value of large transfers on hold.</summary>
@@ -294,6 +295,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Value requested over the refill of the token bucket, or 0 without one. Above 100 %, any bucket runs dry
     /// if the demand of the horizon, including any rush, repeats.</summary>
     [DisplayName("share of the refill used")]
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Fraction> RefillUsed { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>True until the queue from a halt is paid. Its age has the halt, so finality must omit it.</summary>
@@ -302,10 +304,12 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Cumulative capital cost of withdrawals that are queued, held or in transit.</summary>
     [DisplayName("cost of waiting capital")]
     [CensoredWhen(Closure.Flag)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> LivenessCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cost of verifying transfers, such as keys, block headers and proofs.</summary>
     [DisplayName("cost of running the bridge")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> RunningCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the value locked with its expected growth, or for reorgs one double spend.</summary>

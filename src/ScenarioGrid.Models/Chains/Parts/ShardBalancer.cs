@@ -195,6 +195,7 @@ public sealed class ShardBalancer(ShardBalancerParameters p) : Part
     [Bounds(0)] public Lane<Count> Migrations { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Cost of the moves and splits started in this tick.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> MigrationCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>

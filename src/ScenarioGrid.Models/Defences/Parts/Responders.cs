@@ -86,6 +86,7 @@ public sealed class Responders(ResponderParameters p) : Part
 
     /// <summary>Cost of guardians and pauses.</summary>
     [DisplayName("cost of guardians and pauses")] [Bounds(0)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> GuardCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Computes when the guardians would have reacted to an alarm in this tick.</summary>

@@ -287,6 +287,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Share of all lots sold that went to a single bidder for a zero bid.</summary>
     [DisplayName("share of lots sold for a zero bid")] [CreditLoss]
     [Bounds(0, 1)] [DefinedWhen(nameof(LotsSold))]
+    [Goal(MeasureGoal.Security)]
     public Lane<Fraction> ZeroBidShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Cumulative value of collateral sold for a zero bid, at the venue's spot price.</summary>

@@ -24,6 +24,7 @@ public sealed class CollateralMeasures(double liquidationThreshold) : Part
     /// <summary>
     /// Idle capital: the share of collateral value that is not needed to back debt at the liquidation threshold.
     /// </summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0, 1)] public Lane<Fraction> IdleCollateral { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Oracle premium over the lower of venue and market price, divided by the break-even premium

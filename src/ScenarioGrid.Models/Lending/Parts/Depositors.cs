@@ -79,6 +79,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     [Outflow("usd")] public Lane<Usd> Withdrawn { get; } = Lane.State<Usd>();
 
     /// <summary>Requested withdrawals that are waiting for cash.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> WithdrawalQueue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Net share of the initial deposits that has been withdrawn.</summary>

@@ -53,6 +53,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
 
     /// <summary>Bad debt as a share of the initial debt.</summary>
     [Peak(nameof(PeakShortfallShare))] [CreditLoss] [LossRate]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Fraction> ShortfallShare { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Value of shortfallShare had bad debt stayed at its peak. It is set in the last tick.</summary>
@@ -66,6 +67,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// Debt of the accounts that are liquidatable before any price moves, for example because the threshold is lower
     /// than the one under which they borrowed.
     /// </summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Cumulative liquidated debt as a share of the initial debt.</summary>
@@ -82,6 +84,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// Whole debt of the accounts that are still liquidatable at the end of a tick, even if only for keeperLatency.
     /// </summary>
     [CreditLoss]
+    [Goal(MeasureGoal.Security)]
     [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
@@ -112,6 +115,7 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// or a rejected price.
     /// </summary>
     [DisplayName("maximum LTV")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0, 1)] public Lane<Fraction> CapitalEfficiency { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>

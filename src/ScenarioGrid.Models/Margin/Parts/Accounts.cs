@@ -96,10 +96,12 @@ public sealed class Accounts : Part
 
     /// <summary>Share of long positions closed by liquidation or auto-deleveraging.</summary>
     [DisplayName("share of long positions closed")] [CreditLoss]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> LongsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>Share of short positions closed by liquidation or auto-deleveraging.</summary>
     [DisplayName("share of short positions closed")] [CreditLoss]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> ShortsClosed { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>

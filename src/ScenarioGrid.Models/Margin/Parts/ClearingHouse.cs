@@ -54,20 +54,24 @@ public sealed class ClearingHouse : Part
     [Outflow("usd")] public Lane<Usd> Outflow { get; } = Lane.State<Usd>();
 
     /// <summary>Margin that traders have posted so far, per dollar of initial positions.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Fraction> MarginPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Total capital per dollar of initial positions, long and short together: the margin that traders have posted so
     /// far, plus the initial insurance fund and backstop vault.
     /// </summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
     /// <summary>
     /// Value of the positions that are below their maintenance margin at the start, before any price move.
     /// </summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Time during which the insurance fund holds at most 1 % of its initial balance.</summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Second> FundEmptyTime { get; } = Lane.Output<Second>(0, Aggregation.Total);
 
     /// <summary>The value of the longs or of the shorts at the start, whichever is larger.</summary>

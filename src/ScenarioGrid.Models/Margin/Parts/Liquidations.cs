@@ -56,6 +56,7 @@ public sealed class Liquidations(
 
     /// <summary>Market value of positions below their maintenance margin that were not closed in the tick.</summary>
     [CreditLoss]
+    [Goal(MeasureGoal.Security)]
     [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Settles the filled part of earlier orders, and returns the gas that their fees paid for.</summary>

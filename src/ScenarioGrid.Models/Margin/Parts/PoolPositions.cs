@@ -41,6 +41,7 @@ public sealed class PoolPositions(MarginBook? book, double maintenanceMargin, do
     /// Value of the positions from the file that are below their maintenance margin at the start, before any price
     /// move.
     /// </summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>Market value of the positions that were liquidated, including those opened later.</summary>

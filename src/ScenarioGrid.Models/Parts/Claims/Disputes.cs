@@ -233,6 +233,7 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     public Lane<Second> GriefTimeRemaining { get; } = Lane.State<Second>();
 
     /// <summary>Bonds of an open fraudulent claim and of open challenges, but not those of honest claims.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Balance("usd")] [Bounds(0)] public Lane<Usd> BondsLocked { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>True while a fraudulent claim is open.</summary>

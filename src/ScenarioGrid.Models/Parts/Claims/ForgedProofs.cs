@@ -53,6 +53,7 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
 
     /// <summary>Probability that a fraudulent block submitted now is not frozen in time.</summary>
     [DisplayName("probability that a fraudulent block succeeds")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> FraudProbability { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>True while withdrawals are frozen.</summary>

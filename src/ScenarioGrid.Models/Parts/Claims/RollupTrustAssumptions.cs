@@ -73,6 +73,7 @@ public sealed class RollupTrustAssumptions : Part
     public Lane<Usd> DeployedForgeryCost { get; } = Lane.State<Usd>();
 
     /// <summary>The rollup's share of the prover's cost.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> ProofCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>

@@ -284,6 +284,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     /// <summary>
     /// Fall of the price from its running peak, as a share of that peak. As a measure, the maximum over time.
     /// </summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>

@@ -126,10 +126,12 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
 
     /// <summary>Absolute log deviation from the market price, averaged over time.</summary>
     [DisplayName("oracle lag")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Fraction> Lag { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Largest absolute log deviation from the market price.</summary>
     [DisplayName("largest oracle lag")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Fraction> LagMax { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>

@@ -25,6 +25,7 @@ public sealed class Hosting : Part
     public HostPorts Second { get; } = new("secondHost", isUp: false, hostId: -1);
 
     /// <summary>Fees paid to the hosts. A host that is named twice is paid once.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> HostingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the paths on which at least one host is up.</summary>

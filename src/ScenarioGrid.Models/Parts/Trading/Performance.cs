@@ -22,6 +22,7 @@ public sealed class Performance : Part
 
     /// <summary>Maximum drawdown from the peak value.</summary>
     [DisplayName("drawdown of the portfolio")]
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> Drawdown { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Amount by which the portfolio's liabilities exceed its assets.</summary>

@@ -15,6 +15,7 @@ public sealed class PoolReport : Part
     /// in value of the coins that they hold, and so most of the impermanentLoss of a gradual move.
     /// </summary>
     [DisplayName("return of liquidity providers")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Fraction> LpReturn { get; } = Lane.Output<Fraction>(0, Aggregation.Total);
 
     /// <summary>Largest value of orders that the pool left unfilled in one tick.</summary>

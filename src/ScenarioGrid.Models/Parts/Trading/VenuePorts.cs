@@ -173,6 +173,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// Volume traded by orders, by noise traders and, at a pool, by arbitrageurs. A buy and a sell that are matched
     /// with each other both count.
     /// </summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> Volume { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Trading fees collected by the order book or the pool, including fees paid by arbitrageurs.</summary>
@@ -183,6 +184,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// It excludes the impact of earlier ticks, so a sale that spans several ticks can cost its sender more.
     /// </summary>
     [Bounds(0, 1)] [DefinedWhen(nameof(SoldBase))] [DefinedWhen(nameof(SpentQuote))]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Fraction> Slippage { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>Sales that lower the price by 2 % at the start.</summary>

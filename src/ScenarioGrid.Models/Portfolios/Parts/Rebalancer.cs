@@ -88,10 +88,12 @@ public sealed class Rebalancer(RebalancerParameters p) : Part
     [Bounds(0)] public Lane<Usd> Sold { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Number of trades.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Count> Trades { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>Cost of the filled trades relative to the market price without their impact, plus gas.</summary>
     [DisplayName("cost of rebalancing")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> TradingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Returns the token balance after all open orders have been filled.</summary>

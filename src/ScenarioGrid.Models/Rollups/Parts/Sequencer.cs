@@ -194,6 +194,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     [Bounds(0, 1)] public Lane<Fraction> Utilisation { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
 
     /// <summary>Number of transactions abandoned in the tick.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Count> DroppedTransactions { get; } = Lane.Output<Count>(0, Aggregation.Total);
 
     /// <summary>
@@ -203,10 +204,12 @@ public sealed class Sequencer(SequencerParameters p) : Part
     [Bounds(0)] public Lane<Second> UnpostedAge { get; } = Lane.Output<Second>(0, Aggregation.Max);
 
     /// <summary>Cost of the batches posted in the tick.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> BatchCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>Cost per transaction of the last batch.</summary>
     [Bounds(0)] [MeanOver(nameof(Posted))]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> TransactionCost { get; } = Lane.Output<Usd>(0, Aggregation.Mean);
 
     /// <summary>Initialises the state and the block time.</summary>

@@ -131,6 +131,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Bounds(0)] public Lane<Second> WithdrawalDelayMax { get; } = Lane.Output<Second>(hold, Aggregation.Max);
 
     /// <summary>Value of all pending withdrawals: requested, in the holding period, or matured.</summary>
+    [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> ExitQueue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>
@@ -138,6 +139,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// that were under way at the start.
     /// </summary>
     [Bounds(0)] [DisplayName("cost of locked capital")]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Usd> LockedCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

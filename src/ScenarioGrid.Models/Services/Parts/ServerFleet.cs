@@ -197,6 +197,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(p.Servers, Aggregation.Mean);
 
     /// <summary>Cumulative cost of the servers.</summary>
+    [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     public void Start(int i, Vec busy)

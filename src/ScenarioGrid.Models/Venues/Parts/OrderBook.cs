@@ -125,6 +125,7 @@ public sealed class OrderBook : Part
     /// both sides together at 100 bps. It is capped at one million.
     /// </summary>
     [Bounds(0, 1.000001e6)] [MeanOver(nameof(TwoSidedDepth), IsLevel = true)]
+    [Goal(MeasureGoal.CapitalEfficiency)]
     public Lane<Number> CapitalPerDepth { get; } = Lane.Output<Number>(0, Aggregation.Mean);
 
     /// <summary>Time during which the venue has no bid or no ask.</summary>

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Reporting.Screens;
 /// <summary>The layout of a summary for a terminal, either on one screen or in full.</summary>
 /// <param name="data">The run.</param>
 /// <param name="runFolder">The path of the run folder for use in commands, or null.</param>
-public sealed class TerminalScreen(ReportData data, string? runFolder = null)
+public sealed class TerminalSummary(ReportData data, string? runFolder = null)
 {
     /// <summary>The width of the first screen. Only a command can exceed it, because it must stay whole.</summary>
     public const int Width = 80;
