@@ -59,7 +59,7 @@ internal static class OutcomePrinter
     /// <param name="terminal">The output.</param>
     public static void PrintDetails(RunOutcome outcome, string? runFolder, Terminal terminal)
     {
-        terminal.WriteLines(new TerminalScreen(new ReportData(outcome), runFolder).LayOutDetails(terminal.Width));
+        terminal.WriteLines(new TerminalSummary(new ReportData(outcome), runFolder).LayOutDetails(terminal.Width));
         if (outcome.Campaign.Objectives.Count == 0)
         {
             PrintMeasures(outcome, terminal);
