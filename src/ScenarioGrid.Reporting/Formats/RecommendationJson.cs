@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
-using static ScenarioGrid.Reporting.Formats.JsonValues;
+using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -16,8 +16,7 @@ internal static class RecommendationJson
     public static JsonObject Convert(ReportData data)
     {
         var choice = GetChoice(data);
-        var isWithheld = data.Assessment is { JudgesProposal: true, Status: not RunStatus.Pass };
-        var action = isWithheld || choice is null ? RecommendedAction.None : choice.Action;
+        var action = data.Action;
         return new JsonObject
         {
             ["action"] = ToCode(action),
