@@ -35,19 +35,36 @@ class Run:
 
     @property
     def title(self) -> str:
-        """The first line of the memo."""
-        return str(self.report["memo"]["title"])
+        """The statuses and the reported values in one line."""
+        return str(self.report["title"])
+
+    @property
+    def limits(self) -> pd.DataFrame:
+        """One row per limit, tightest first, with its worst case in the reported configuration."""
+        cells = {cell["cell"]: cell for cell in self.report["cells"]}
+        rows = []
+        for index in self.report["tightestFirst"]:
+            reading = cells[self.report["reported"]["cell"]]["limits"][index]
+            rows.append({**self.report["limits"][index], **reading, "value": _get_value(reading)})
+        columns = ["name", "label", "goal", "unit", "limit", *_ESTIMATE_COLUMNS, "share", "headroom", "mark"]
+        return pd.DataFrame(rows, columns=[*columns, "source", "stressCase"]).set_index("name")
+
+    @property
+    def findings(self) -> pd.DataFrame:
+        """One row per finding. Select them by ``code`` or ``topic``, because their wording can change."""
+        columns = ["topic", "code", "severity", "subject", "cell", "figures", "text", "detail", "advice"]
+        return pd.DataFrame(self.report["findings"], columns=columns)
 
     @property
     def configurations(self) -> pd.DataFrame:
-        """One row per configuration: its name, settings and objectives in base units, verdict and reason."""
-        names = [objective["axis"] for objective in self.report["objectives"]]
+        """One row per configuration: its settings, objectives and worst figure of each limit, verdict and reason."""
+        names = [metric["name"] for metric in self.report["objectives"] + self.report["limits"]]
         rows = [
             {
                 "cell": cell["cell"],
-                "name": cell.get("name"),
+                "name": cell["name"],
                 **cell["parameters"],
-                **{name: estimate["value"] for name, estimate in zip(names, cell["objectives"])},
+                **dict(zip(names, map(_get_value, cell["objectives"] + cell["limits"]))),
                 "verdict": cell["verdict"],
                 "reason": cell["reason"],
             }
@@ -186,6 +203,13 @@ class Campaign:
             self.close()
             self._server = Server([*self._tool, "ui", "--data", str(self.path.parent), *self._cluster])
         return self._server
+
+
+def _get_value(reading: Mapping[str, Any]) -> float:
+    """Returns a figure of the report. An endless wait is infinite, and an unknown figure is NaN."""
+    if reading["value"] is None:
+        return float("inf" if reading["isInfinite"] else "nan")
+    return float(reading["value"])
 
 
 def _format(value: Value) -> str:

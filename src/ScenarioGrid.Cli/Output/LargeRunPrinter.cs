@@ -1,7 +1,10 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
@@ -45,7 +48,7 @@ internal static class LargeRunPrinter
         }
 
         terminal.WriteMessage(string.Create(CultureInfo.InvariantCulture,
-            $"runs with more than {RunFolder.MaxCellsInMemory:N0} cells, or whose results do not fit in memory, ")
+            $"runs with more than {RunFolder.MaxCellsInMemory:N0} configurations, or whose results do not fit in memory, ")
             + "have no frontier, recommendation or report; "
             + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
     }
@@ -55,9 +58,17 @@ internal static class LargeRunPrinter
         var campaign = folder.Campaign;
         var counts = summary.Assessment.Counts;
         terminal.WriteParagraph(StyledText.Bold(folder.Id) + string.Create(CultureInfo.InvariantCulture,
-            $"  {counts.Done}/{counts.Total} cells  {campaign.PathsText} paths  seed {campaign.Seed}  "
+            $"  {counts.Done}/{counts.Total} configurations  {campaign.PathsText} paths  seed {campaign.Seed}  "
             + $"sha256 {summary.ResultHash[..16]}"));
-        Terminal.WriteLine(VerdictText.GetHeadline(summary.Assessment, campaign.Limits.Count));
+        Terminal.WriteLine(VerdictText.Label(summary.Assessment.Status, summary.Assessment.JudgesProposal));
+        foreach (var finding in summary.Assessment.Findings.Where(f => f.Severity == FindingSeverity.Error))
+        {
+            var figures = finding.Figures.Select(figure => $"{figure.Key} {QuantityFormat.Number(figure.Value)}");
+            var facts = figures.Prepend(finding.Subject).OfType<string>();
+            terminal.WriteItem($"{ReadingText.GetLabel(finding.Code)}  ", string.Join(", ", facts.DefaultIfEmpty(" ")));
+        }
+
+
         if (summary.Assessment.PathsNeeded is { } paths)
         {
             var note = MorePathsNote.Create(campaign, paths, "the status", RunHints.GetShortPath(folder));
@@ -71,7 +82,7 @@ internal static class LargeRunPrinter
         }
 
         Terminal.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"{counts.Passing} cells pass, {counts.NotChecked} hold so far, "
+            $"{counts.Passing} configurations pass, {counts.NotChecked} hold so far, "
             + $"{counts.Undecided} are undecided, {counts.Errors} failed"));
         for (var o = 0; o < summary.Best.Count; o++)
         {

@@ -1,3 +1,4 @@
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 

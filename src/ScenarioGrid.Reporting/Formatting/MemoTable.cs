@@ -67,9 +67,6 @@ public sealed record MemoValue(string Text, Verdict? Verdict = null)
     /// <summary>True for the square of a stress map that has the scenario as it is stated.</summary>
     public bool IsTested { get; init; }
 
-    /// <summary>True for an exact figure in dollars, which the first screen prefers to others.</summary>
-    internal bool IsExactAmount { get; init; }
-
     /// <summary>Converts a string to a value without a verdict.</summary>
     public static implicit operator MemoValue(string text) => new(text);
 }

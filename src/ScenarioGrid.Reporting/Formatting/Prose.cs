@@ -25,6 +25,10 @@ public static class Prose
     public static string Capitalise(string text) =>
         text.Length == 0 ? text : char.ToUpperInvariant(text[0]) + text[1..];
 
+    /// <summary>Returns a name without its leading article.</summary>
+    public static string RemoveArticle(string name) =>
+        name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
+
     /// <summary>Shortens a text to its first words, followed by an ellipsis.</summary>
     public static string Shorten(string text, int maxWords) =>
         GetWords(text) is var words && words.Length > maxWords ? string.Join(' ', words[..maxWords]) + "\u2026" : text;

@@ -29,8 +29,6 @@ internal sealed class AttackSummary
     private IEnumerable<Response> Successful => _responses.Where(response => response.Best is not null)
         .OrderBy(response => MemoContext.Rank(response.Best!.Verdict));
 
-    private IEnumerable<Response> Reported => _responses.Where(response => response.Cell == _context.Cells[^1]);
-
     /// <summary>Returns the table of the tactics that are profitable or breach a limit.</summary>
     public IReadOnlyList<MemoTable> CreateTable()
     {
@@ -79,57 +77,6 @@ internal sealed class AttackSummary
             Command = GetReplayCommand(response.Best),
         };
     });
-
-    /// <summary>Returns a caveat if a pass holds only against attackers who seek profit.</summary>
-    public IEnumerable<string> DescribeBreachAtLoss()
-    {
-        var passing = Reported.Where(response => _context.Data.IsCandidate(response.Cell));
-        var griefing = passing.Select(response => response.CheapestGriefing).OfType<AttackCaseResult>();
-        if (griefing.MaxBy(t => (t.StressCase is null, t.Profit.Value)) is { } tactic)
-        {
-            yield return $"An attacker who accepts a loss of {Figures.FormatDollars(-tactic.Profit.Value)} can break "
-                + $"{_context.Name(_context.Cells[^1])} in {_context.NameCase(tactic.StressCase)}.";
-        }
-    }
-
-    /// <summary>Returns a caveat if a pass lacks a search of tactics.</summary>
-    public IEnumerable<string> DescribeMissingSearch()
-    {
-        var scripted = Reported.Where(r => _context.Data.IsCandidate(r.Cell) && r.TacticsTried == 0).ToList();
-        if (scripted.Count > 0 && _context.Limits.Count > 0)
-        {
-            var names = MemoContext.Shorten(Prose.List(scripted.Select(response => response.Name)));
-            yield return $"The pass does not rest on a search of the tactics of {names}. "
-                + $"Another tactic may break {_context.Name(scripted[0].Cell)}.";
-        }
-    }
-
-    /// <summary>Returns a sentence for each attack whose tactics were pinned or not fully searched.</summary>
-    public IEnumerable<string> GetUntested()
-    {
-        foreach (var response in Reported)
-        {
-            var attack = response.Attack;
-            if (attack.Kind.Tactics.All(attack.PinnedTactics.Contains))
-            {
-                yield return $"Other tactics of {response.Name} (pinned).";
-            }
-            else if (response.TacticsTried == 0)
-            {
-                yield return $"Other tactics of {response.Name} against {_context.Name(response.Cell)}.";
-            }
-            else if (attack.PinnedTactics.Count > 0)
-            {
-                var pinned = attack.PinnedTactics.Select(name => name == WellKnownNames.Onset ? "the onset" : name);
-                yield return $"Other values of {Prose.List([.. pinned])} in {response.Name} (pinned).";
-            }
-
-            if (response.Searches.Sum(search => search.TacticsFailed) is > 0 and var failed)
-            {
-                yield return $"{Prose.Count(failed, "tactic")} of {response.Name} (simulation error).";
-            }
-        }
-    }
 
     private Response FindResponse(InstanceSpec attack, EvaluatedCell cell)
     {

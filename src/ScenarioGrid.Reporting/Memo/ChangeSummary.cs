@@ -9,7 +9,7 @@ namespace ScenarioGrid.Reporting.Memo;
 /// <summary>The exact figures of a proposal, as the memo, the command exposure and the page What if show them.
 /// </summary>
 /// <param name="Title">The change in words, such as "rsETH supply cap from 480,000 to 530,000".</param>
-/// <param name="Sentences">The effects. The first is the main one, and has fewer than 20 words.</param>
+/// <param name="Sentences">The statement on the debt that becomes liquidatable at once.</param>
 /// <param name="Blocks">The tables that matter for the type of change, with their notes.</param>
 public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences, IReadOnlyList<MemoBlock> Blocks)
 {
@@ -31,7 +31,7 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
             HolderBlocks.CreateHolders(assets), HolderBlocks.CreateLiquidity(assets, findLiquidity),
             CreateSpecification(comparison, assets),
         ];
-        var sentences = ChangeEffects.Describe(comparison, assets);
+        string[] sentences = [DescribeLiquidations(comparison)];
         return new ChangeSummary(GetTitle(comparison, assets), sentences, [.. blocks.Where(block => !block.IsEmpty)]);
     }
 
@@ -122,4 +122,19 @@ public sealed record ChangeSummary(string Title, IReadOnlyList<string> Sentences
         var tables = SpecificationRow.Tabulate(rows.Count > 1 ? rows : []);
         return new MemoBlock(SpecificationId, "Specification", tables, []);
     }
+
+    private static bool ReachesLoans(BookChange change) => change.Setting.Term switch
+    {
+        BookTerm.LiquidationThreshold or BookTerm.Collateral => change.Proposed < change.Current,
+        var term => term == BookTerm.Price,
+    };
+
+    private static string DescribeLiquidations(BookComparison comparison) => comparison.ForcedLiquidations switch
+    {
+        ( > 0 and var debt, var accounts) => $"{Figures.FormatDollars(debt)} of debt in "
+            + $"{Prose.Count(accounts, "account")} becomes liquidatable at once.",
+        _ when comparison.Current.Book.Accounts.Count == 0 && comparison.Changes.Any(ReachesLoans) =>
+            "The debt that becomes liquidatable at once is unknown, because the book has no accounts.",
+        _ => "No loan becomes liquidatable at once.",
+    };
 }

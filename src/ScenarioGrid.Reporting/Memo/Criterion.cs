@@ -23,8 +23,7 @@ internal sealed class Criterion
         Statistic = statistic;
         Position = position;
         Unit = campaign.GetUnit(measure, statistic);
-        var name = MeasureLabels.Get(campaign, measure);
-        var noun = name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
+        var noun = Prose.RemoveArticle(MeasureLabels.Get(campaign, measure));
         var spec = campaign.Measures[measure];
         var labelled = MeasureLabels.GetStatistic(spec, statistic);
         var statisticLabel = labelled.GetShortLabel(spec.Port.IsLoss);

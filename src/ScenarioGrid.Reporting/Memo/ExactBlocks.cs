@@ -13,12 +13,11 @@ internal static class ExactBlocks
     private const int MaxLoans = 5;
 
     /// <summary>The caveat of every change of rates.</summary>
-    public static MemoNote RunNotTested { get; } = new(
-        "Not tested", "A run on deposits. The figures also do not forecast how demand responds to the new rates.")
-    { Rank = CaveatRank.Status };
+    private static readonly MemoNote RunNotTested = new(
+        "Not tested", "A run on deposits. The figures also do not forecast how demand responds to the new rates.");
 
     /// <summary>Returns the modes whose debt cap changes.</summary>
-    public static IEnumerable<(BookMode Current, BookMode Proposed)> GetDebtCaps(BookComparison comparison) =>
+    private static IEnumerable<(BookMode Current, BookMode Proposed)> GetDebtCaps(BookComparison comparison) =>
         comparison.Current.Modes.Zip(comparison.Proposed.Modes).Where(m => m.First.DebtCap != m.Second.DebtCap);
 
     public static MemoBlock CreateFigures(BookComparison comparison, IReadOnlyList<ChangedAsset> assets)
@@ -61,9 +60,7 @@ internal static class ExactBlocks
     private static void AddValues(TableBuilder<Row> table)
     {
         table.AddFigures("Current", row => row.Texts.Current);
-        table.Add(
-            new MemoColumn("Proposed", IsNumeric: true),
-            row => new MemoValue(row.Texts.Proposed) { IsExactAmount = row.Unit == Usd.Info });
+        table.AddFigures("Proposed", row => row.Texts.Proposed);
     }
 
     private static IEnumerable<ReserveFigure> SelectFigures(ChangedAsset asset)
@@ -81,6 +78,7 @@ internal static class ExactBlocks
         AddIf(asset.ChangesBorrowing, ReserveFigure.Lendable, ReserveFigure.Utilisation);
         AddIf(asset.ChangesRates, ReserveFigure.Utilisation, ReserveFigure.BorrowRate, ReserveFigure.SupplyRate);
         AddIf(asset.ChangesRates, ReserveFigure.Revenue, ReserveFigure.MaxBorrowRate, ReserveFigure.CashAtKink);
+        AddIf(asset.ChangesBorrowing && asset.Compare(ReserveFigure.BorrowRoom).Differs, ReserveFigure.BorrowRoom);
         return figures.Distinct();
     }
 
@@ -93,6 +91,21 @@ internal static class ExactBlocks
         foreach (var row in figures)
         {
             yield return Create(row.Figure.Label, row.Current, row.Proposed, row.Figure.GetUnit(row.Asset));
+        }
+
+        var books = asset.Comparison;
+        if (!asset.Compare(ReserveFigure.MaxLtv).Differs
+            && books.FindChangedLtvs(asset.Index).FirstOrDefault() is { } debt)
+        {
+            yield return Create(
+                $"LTV of new {debt.Asset.Name} loans", books.Current.GetMaxLtv(asset.Index, debt.Index),
+                books.Proposed.GetMaxLtv(asset.Index, debt.Index), Fraction.Info);
+        }
+
+        if (asset.FindBreakEvenDebt() is { } breakEven)
+        {
+            var tokens = BookSetting.GetTokenUnit(asset.Current.Asset);
+            yield return Create("debt that earns today's revenue", asset.Current.Borrowed, breakEven, tokens);
         }
 
         if (asset is { IsListing: true, Proposed.Asset: var terms })

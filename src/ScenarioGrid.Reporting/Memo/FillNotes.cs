@@ -19,7 +19,7 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
     public IEnumerable<MemoNote> DescribeFill()
     {
         var lenders = context.Campaign.Instances.Index().Where(entry => entry.Item.FilledCaps.Any()
-            || change.Axes.Any(axis => axis.HasOwner(entry.Item.Name) && CapSweep.IsCap(axis))).ToList();
+            || change.Axes.Any(axis => axis.HasOwner(entry.Item.Name) && IsCap(axis))).ToList();
 
         // One note for each lender would crowd out the description of the simulation.
         var unfilled = new ScenarioPlan(context.Data.Plan.Campaign.WithoutFilledCaps());
@@ -61,10 +61,11 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         var text = $"New {largest.Name}{place} is simulated as borrowing like today's. It could instead borrow "
             + $"{Figures.FormatDollars(amount)} in dollars at an LTV of {Figures.Format(ltv, Fraction.Info)}. "
             + $"That exceeds its collateral after a fall of {Figures.Format(1 - ltv, Fraction.Info)}.";
-        var hasBreach = context.Data.HasBreach(change.Proposal) || change.Proposal.InheritedLimits.Count > 0;
-        var rank = hasBreach ? CaveatRank.Scope : CaveatRank.Contradiction;
-        return [new MemoNote("Riskier loans", text + others) { Rank = rank }];
+        return [new MemoNote("Riskier loans", text + others)];
     }
+
+    private static bool IsCap(Axis axis) =>
+        axis.Members.All(member => member.Setting?.RiskTerm is { IsBound: true, BookTerm: not null });
 
     /// <summary>Returns the open credit of an asset if only dollars are lent.</summary>
     private static IReadOnlyList<OpenLoan> FindDollarLoans(ChangedAsset asset)

@@ -91,9 +91,6 @@ public sealed class MapPanel
     public MemoTable Table =>
         new([new MemoColumn(RowTitle), .. Columns.Select(level => new MemoColumn(level, IsNumeric: true))], Rows);
 
-    /// <summary>True if the estimates of the tested square meet the simulated limits.</summary>
-    internal bool HoldsAsTested => !Breaks(TestedRow, _map.Columns.Tested);
-
     /// <summary>True if the tested square does not meet a limit on an exact figure.</summary>
     internal bool BreachesExactLimit => _breachedExact.Length > 0;
 
@@ -102,37 +99,6 @@ public sealed class MapPanel
     private int RowCount => _map.Rows?.Levels.Length ?? 1;
 
     private int TestedRow => _map.Rows?.Tested ?? 0;
-
-    /// <summary>Returns a clause for each of the nearest squares whose outcome is not that of the tested one.</summary>
-    /// <remarks>It looks along each axis, and then for a combination that neither axis implies.</remarks>
-    internal List<string> DescribeEdges()
-    {
-        var step = HoldsAsTested ? 1 : -1;
-        bool Differs(int row, int column) => HoldsAsTested ? Breaks(row, column) : Holds(row, column);
-        var beyond =
-            from row in Enumerable.Range(0, RowCount)
-            from column in Enumerable.Range(0, Columns.Count)
-            where Differs(row, column)
-            select (Rows: step * (row - TestedRow), Columns: step * (column - _map.Columns.Tested));
-        var all = beyond.OrderBy(offset => (Math.Abs(offset.Rows) + Math.Abs(offset.Columns), offset.Rows)).ToList();
-
-        // Losses need not be monotonic, so the only breach can lie on the milder side.
-        var offsets = all.FindAll(offset => offset is { Rows: >= 0, Columns: >= 0 });
-        offsets = offsets.Count > 0 ? offsets : [.. all.Take(1)];
-        var nearest = offsets.FindAll(offset =>
-            !offsets.Exists(other => other != offset && other.Rows <= offset.Rows && other.Columns <= offset.Columns));
-        var alone = nearest.FindAll(offset => offset.Rows == 0 || offset.Columns == 0);
-        var edges = alone.Concat(nearest.Except(alone).Take(1));
-        return [.. edges.Select(e => Describe(TestedRow + step * e.Rows, _map.Columns.Tested + step * e.Columns))];
-    }
-
-    /// <summary>States the harshest square if every square clearly holds, and otherwise returns null.</summary>
-    internal string? DescribeHarshest()
-    {
-        var squares = Rows.SelectMany(row => row.Values.Skip(1));
-        var harshest = Describe(RowCount - 1, Columns.Count - 1);
-        return squares.All(square => square.Verdict == Verdict.Pass) && harshest.Length > 0 ? harshest : null;
-    }
 
     /// <summary>Returns the limit that decides the mark of a square that has estimates.</summary>
     private LimitResult FindMark(Estimate[] square)

@@ -2,7 +2,7 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
 
-/// <summary>One section of a <see cref="DecisionMemo"/>: tables followed by notes.</summary>
+/// <summary>One section of a report: tables followed by notes.</summary>
 /// <param name="Id">A stable identifier in lower case, for links.</param>
 /// <param name="Title">The heading.</param>
 /// <param name="Tables">The tables. Each has at least one row.</param>
@@ -23,7 +23,4 @@ public sealed record MemoNote(string Label, string Text)
 {
     /// <summary>A shell command that follows the text, or null.</summary>
     public string? Command { get; init; }
-
-    /// <summary>The rank of a note that is a caveat, and therefore leaves its block. Null for other notes.</summary>
-    internal CaveatRank? Rank { get; init; }
 }

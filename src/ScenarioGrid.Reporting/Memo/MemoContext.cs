@@ -124,12 +124,10 @@ internal sealed class MemoContext
         Campaign, ListResults(cell).Where(result => limit is null || result.Limit == limit.Position))!;
 
     /// <summary>Returns the limit with the worst verdict and, among those, the least headroom.</summary>
-    /// <remarks>A breach in dollars comes first, because it shows what is at stake. A figure that has a sentence
-    /// of its own comes last.</remarks>
+    /// <remarks>A breach in dollars comes first, because it shows what is at stake.</remarks>
     public Criterion FindTightestLimit(IReadOnlyList<LimitVerdict> verdicts) => Limits
         .OrderBy(limit => Rank(verdicts[limit.Position].Verdict))
         .ThenByDescending(limit => limit.Unit == Usd.Info && verdicts[limit.Position].Verdict == Verdict.Fail)
-        .ThenBy(HasOwnSentence)
         .ThenBy(limit => verdicts[limit.Position].Margin)
         .First();
 

@@ -123,7 +123,7 @@ internal sealed class DecisionCaveats(
                 var subject = isJudged ? context.Name(open) : Name(open);
                 var note = MorePathsNote.Create(context.Campaign, paths, subject, context.RunFolder);
                 var topic = isJudged && !open.IsRiskReduction ? Open : Background;
-                var finding = Caveat("more-paths", topic, note.Label, advice: note.Text).With("paths", paths);
+                var finding = Caveat("more-paths", topic, "Too close to call on these paths", advice: note.Text).With("paths", paths);
                 return [finding with { Cell = open.Index, Command = note.Command }];
             }
         }
@@ -201,7 +201,16 @@ internal sealed class DecisionCaveats(
             var owners = context.Campaign.Instances.IntersectBy(costs.Select(cost => cost.Instance), spec => spec.Name);
             var basis = owners.All(owner => owner.Inputs.Count == 0) ? "The positions are synthetic." : "";
             var total = costs.Sum(cost => cost.Liquidatable);
-            var text = $"The change makes {amount} liquidatable at once";
+            
+            // The simulation may merge accounts, whereas the comparison of the books is exact.
+            var exact = ProposedChange.Find(context)?.Books.Sum(book => book.Comparison.ForcedLiquidations.Debt) ?? 0;
+            if (exact > total && !Axis.IsSame(exact, total))
+            {
+                total = exact;
+                amount = Figures.FormatDollars(exact);
+            }
+
+            var text = $"The change makes {Figures.Compact(amount)} liquidatable at once";
             yield return Caveat("change-cost", total > 0 ? Warning : Background, text, basis).With("liquidatable", total);
         }
 

@@ -27,7 +27,8 @@ internal sealed class LimitReader(ReportData data)
     /// <summary>Returns the figures of each limit, starting with that of the scenario.</summary>
     public List<Reading>[] ReadCases(EvaluatedCell cell)
     {
-        var results = LimitResult.List(data.Campaign, cell, data.Results[cell.Index]).ToLookup(result => result.Limit);
+        var results = LimitResult.List(data.Campaign, cell, data.Results[cell.Index])
+            .Where(result => IsTelling(cell, result)).ToLookup(result => result.Limit);
         List<Reading> ReadLimit(int limit)
         {
             Reading[] all = [.. results[limit].Select(Read), .. ComputeSkipped(cell, limit)];
@@ -64,7 +65,8 @@ internal sealed class LimitReader(ReportData data)
         int limit, int axis, ConfigurationSummary reported, IEnumerable<ConfigurationSummary> nearestFirst)
     {
         bool Breaches(ConfigurationSummary configuration) => configuration.Limits[limit].Mark == Verdict.Fail;
-        if (!Limits[limit].IsExact || nearestFirst.FirstOrDefault(c => Breaches(c) != Breaches(reported)) is not { } other)
+        if (data.Campaign.Measures[data.Campaign.Limits[limit].Measure].Figure is not { IsSetting: false }
+            || nearestFirst.FirstOrDefault(c => Breaches(c) != Breaches(reported)) is not { } other)
         {
             return null;
         }
@@ -80,6 +82,24 @@ internal sealed class LimitReader(ReportData data)
 
         var rounding = breaching > value ? Figures.Rounding.Down : Figures.Rounding.Up;
         return new LimitBoundary(axis, Figures.RoundNumber(value, BoundaryDigits, rounding));
+    }
+
+    /// <summary>Returns false for the result of a tactic that says nothing about a limit.</summary>
+    /// <remarks>
+    /// The limit can apply in a case without the attack. And a tactic that breaks one limit gets no more paths, so it
+    /// leaves the others undecided.
+    /// </remarks>
+    private bool IsTelling(EvaluatedCell cell, LimitResult result)
+    {
+        if (result is not { Attack: { } attack, Outcome.Margin: >= 0, Verdict: not Verdict.Fail })
+        {
+            return true;
+        }
+
+        var campaign = data.Campaign;
+        return result.Verdict == Verdict.Pass
+            ? campaign.GetCases(campaign.Limits[result.Limit].Measure).Any(i => campaign.NamedCases[i].Includes(attack))
+            : AttackConstraints.FindWorst(cell.AttackCases, result.StressCase)?.Verdict != Verdict.Fail;
     }
 
     private Reading WithholdPass(Reading reading) =>

@@ -63,7 +63,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
         var label = Criterion.GetLabel(campaign, measure, statistic);
         return new Metric(name, label, campaign.GetGoal(measure), campaign.GetUnit(measure, statistic))
         {
-            ShortLabel = spec.Port.DisplayName,
+            ShortLabel = Prose.RemoveArticle(spec.Port.DisplayName),
             IsExact = spec.IsExact,
         };
     }

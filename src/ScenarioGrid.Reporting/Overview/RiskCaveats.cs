@@ -41,10 +41,21 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
 
     private IEnumerable<LabelledFinding> ListExposures()
     {
+        var griefing = _data.Outcome.Evidence.TacticSearches.Select(search => search.CheapestGriefing)
+            .OfType<AttackCaseResult>().Where(tactic => tactic.Cell == cell.Index);
+        if (griefing.MaxBy(t => (t.StressCase is null, t.Profit.Value)) is { StressCase: { } name } cheapest)
+        {
+            var loss = Dollars(-cheapest.Profit.Value);
+            var text = $"Attack \"{cheapest.Attack}\" can breach a limit under stress by losing {loss}";
+            yield return Caveat("griefing-under-stress", StillAtRisk, text, $"It does so in {context.NameCase(name)}.")
+                .About(cheapest.Attack, cell.Index).With("profit", cheapest.Profit.Value) with { Parent = name };
+        }
+
         var routes = _data.GetExposure(cell).Routes.Where(item => item.Route.Takes > 0);
         if (routes.MaxBy(item => item.Route.Takes) is { Route: var route, Instance: var instance })
         {
-            var text = $"{Dollars(route.Takes)} by {instance} {route.Name} ({RoutesBlock.FormatNeeds(route)})";
+            var needs = Figures.Compact(RoutesBlock.FormatNeeds(route));
+            var text = $"{Dollars(route.Takes)} by {instance} {route.Name} ({needs})";
             yield return Caveat("largest-route", StillAtRisk, text, "This is the largest listed theft before any shock.")
                 .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes);
         }

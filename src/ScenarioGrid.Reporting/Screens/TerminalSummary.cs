@@ -115,17 +115,33 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
         MetricRow[] rows = [.. byLimit[true].Take(budget.Limits), .. byLimit[false].Take(budget.Objectives)];
         var table = new TableBuilder<MetricRow>(rows);
         table.AddText("Measure", row => row.Metric.Label);
-        foreach (var (column, heading) in _screen.Headings.Index())
+        foreach (var (index, column) in _screen.Summary.Columns.Index())
         {
-            table.Add(new(heading, IsNumeric: true), row => ReadingText.Format(row.Metric, row.Readings[column]));
+            var heading = new MemoColumn(ReadingText.GetLabel(column.Role), IsNumeric: true);
+            table.Add(heading, row => ReadingText.Format(row.Metric, row.Readings[index]));
         }
 
         table.AddFigures("Limit", row => row.Metric.FormatLimit());
         table.AddFigures("Used", row => row.Used);
         table.AddText("", DrawBar, isOptional: true);
-        var lines = table.Build().SelectMany(_layout.LayOutTable).ToList();
+        var lines = table.Build().Select(AddSettings).SelectMany(_layout.LayOutTable).ToList();
         var omitted = _screen.Rows.Count - rows.Length;
         return omitted == 0 ? lines : [.. lines, StyledText.Faint($"+{Prose.Count(omitted, "more row")}")];
+    }
+
+    /// <summary>Adds a first row with the values of the parameter along which the columns differ.</summary>
+    private MemoTable AddSettings(MemoTable table)
+    {
+        var summary = _screen.Summary;
+        if (summary.Reported?.Parameter is not { } axis)
+        {
+            return table;
+        }
+
+        var parameter = summary.Parameters[axis];
+        var values = summary.Columns.Select(column => parameter.Format(column.Configuration.Settings[axis]));
+        var blanks = Enumerable.Repeat("", table.Columns.Count - summary.Columns.Count - 1);
+        return table with { Rows = [new MemoRow([parameter.Label, .. values, .. blanks]), .. table.Rows] };
     }
 
     /// <summary>Lays out as many whole items as fit into some lines, and at least one.</summary>

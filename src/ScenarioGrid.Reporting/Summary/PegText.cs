@@ -9,14 +9,6 @@ internal static class PegText
 {
     private const int SignificantDigits = 2;
 
-    /// <summary>Returns a paragraph for each pegged collateral of a campaign, most fragile first.</summary>
-    public static IReadOnlyList<(string Factor, string Text)> Describe(Campaign campaign)
-    {
-        var pegs = PeggedCollateral.Find(campaign).Where(peg => !peg.HasFailureLimit).ToList();
-        var namesLender = pegs.Any(peg => peg.Lender != pegs[0].Lender);
-        return [.. pegs.Select(peg => (peg.Failure.Factor, Describe(peg, namesLender)))];
-    }
-
     /// <summary>Returns a table of the pegged collateral of a book, or no table if there is none.</summary>
     public static MemoTable[] Tabulate(BookExposure exposure)
     {

@@ -13,7 +13,9 @@ internal static class RouteText
         var names = finding.Subject!.Split('.', 2);
         var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
         var allowance = Figures.FormatDollars(finding.Figures["allowance"]);
-        var place = HiddenLossText.DescribePlace(data.Campaign, finding);
+        var place = finding.Parent is { } name
+            ? $" in stress case {Prose.Quote(StressCaseText.GetPhrase(data.Campaign, name))}"
+            : "";
         var (reason, remedy) =
             finding.Code == FindingCode.RouteProfitable ? DescribeCost(finding) : DescribeRate(finding, names[0]);
         var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} of {names[0]} takes "

@@ -6,6 +6,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Http;
