@@ -6,7 +6,6 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
-using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
@@ -18,7 +17,7 @@ public static class ExposureJson
     internal const int SchemaVersion = 1;
 
     private static readonly JsonSerializerOptions Options =
-        new(ChartJson.Options) { WriteIndented = true, NewLine = "\n" };
+        new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase, WriteIndented = true, NewLine = "\n" };
 
     /// <summary>Returns the document. Its first figures are those after the shock, if there is one.</summary>
     /// <param name="exposure">The figures.</param>
