@@ -51,9 +51,13 @@ public static class ReverseStressSummary
         }
 
         // A search omits the checks on purpose, because the run that follows it makes them.
-        if (HiddenLossText.FindReason(assessment) is { Code: not FindingCode.NotChecked } hidden)
+        var hidden = assessment.Findings.FirstOrDefault(finding => finding.Code is FindingCode.HorizonTooShort
+            or FindingCode.BufferExhausted or FindingCode.AttackNotTested or FindingCode.CaseNotLimited
+            or FindingCode.LossNotLimited or FindingCode.DataMissing);
+        if (hidden is not null)
         {
-            yield return $"{label}: {HiddenLossText.Summarise(hidden)}.";
+            yield return $"{label}: the scenario hides a loss ({JsonValues.ToCode(hidden.Code)}). "
+                + "'scenariogrid run' names the remedy.";
         }
 
         if (assessment.Status == RunStatus.Undecided)
