@@ -14,7 +14,7 @@ internal static class StoredMeasures
 
     private const int MaxEntries = 200;
 
-    /// <summary>The ports that a check or the memo reads by name.</summary>
+    /// <summary>The ports that a check or the report reads by name.</summary>
     private static readonly string[] AssessedPorts =
     [
         Ports.BadDebt, Ports.PeakBadDebt, Ports.AttackBadDebt, Ports.StillPaused, Ports.Downtime, Ports.PegRatio,
@@ -69,7 +69,7 @@ internal static class StoredMeasures
         return CampaignMeasures.Keep(campaign, used);
     }
 
-    /// <summary>Returns true if the verdict, a check or the memo may read a measure that no criterion names.</summary>
+    /// <summary>Returns true if the verdict, a check or the report may read a measure that no criterion names.</summary>
     private static bool IsNeeded(Campaign campaign, MeasureSpec measure)
     {
         var kind = campaign.Instances[measure.Instance].Kind;

@@ -94,7 +94,7 @@ public sealed partial class CampaignSchema
             ("limits", List(
                 Pattern($@"{NameOrGroup}\.[^ <>]+{InCase} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             (StoredMeasures.Key, List(Pattern($@"{NameOrGroup}(\.[^ ]+)?",
-                "A measure to store besides those that the verdict and the memo need, such as pool-*.volume."))),
+                "A measure to store besides those that the verdict and the report need, such as pool-*.volume."))),
         ]);
         root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);
         root["if"] = WithProperty(IncludedFiles.Key, false);

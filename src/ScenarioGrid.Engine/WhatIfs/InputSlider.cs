@@ -14,7 +14,7 @@ public sealed partial record InputSlider(decimal Min, decimal Max, decimal Step,
     /// <summary>The multiple of the stated value up to which a slider reaches.</summary>
     private const double Reach = 3;
 
-    private const int MinSteps = 25;
+    private const int MinSteps = 50;
 
     /// <summary>Creates the slider of a limit.</summary>
     internal static InputSlider? ForLimit(string text, double value) =>

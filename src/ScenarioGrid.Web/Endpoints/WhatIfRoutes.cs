@@ -8,6 +8,8 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
@@ -110,9 +112,9 @@ internal static class WhatIfRoutes
                 + "size, so estimates would miss its losses; lengthen the horizon, or run all checks");
         }
 
-        var estimates = LiveEstimate.List(campaign, rows);
+        var estimates = ListEstimates(campaign, rows);
         await WhatIfStream.WriteEventAsync(
-            http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<LiveEstimate>>(estimates));
+            http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<MetricRow>>(estimates));
 
         var simulator = cache.Source.CreateSimulator(http.Caller());
         if (await StressMapper.ComputeAsync(campaign, settings, simulator, stop) is ({ } map, var mapped))
@@ -120,5 +122,21 @@ internal static class WhatIfRoutes
             var html = ComponentRenderer.Render<MapSection, MapPanel>(new MapPanel(mapped, map));
             await WhatIfStream.WriteEventAsync(http, "map", html);
         }
+    }
+
+    /// <summary>Returns the limits and other objectives in the file's order, so that no row moves with a slider.
+    /// </summary>
+    private static List<MetricRow> ListEstimates(Campaign campaign, List<WhatIfRow> rows)
+    {
+        MetricRow Read(Metric metric)
+        {
+            var reading = metric.Read(rows.First(row => row.Measure == metric.Name).Estimate);
+            return new MetricRow(metric, [reading], reading);
+        }
+
+        var limits = Metric.FromLimits(campaign);
+        var objectives = campaign.Objectives.Select(goal => Metric.Create(campaign, goal.Measure, goal.Statistic))
+            .ExceptBy(limits.Select(limit => limit.Name), objective => objective.Name);
+        return [.. limits.Concat(objectives).Select(Read)];
     }
 }

@@ -49,8 +49,8 @@ public sealed partial class WhatIfTests
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
         var page = await site.OpenAsync("what-if", width, scheme);
         var size = page.Locator("[id='set.price-jump.size']");
-        var position = page.Locator("#estimates:not([aria-busy]) .position").First;
-        await Expect(position).ToHaveTextAsync("\u2717 breach");
+        var position = page.Locator("#estimates:not([aria-busy]) .mark").First;
+        await Expect(position).ToHaveTextAsync("\u2717");
 
         await page.Locator("[data-for='set.price-jump.size']").FillAsync("40");
         await Expect(size).ToHaveValueAsync("+40 %");
@@ -59,7 +59,7 @@ public sealed partial class WhatIfTests
         await Expect(page.Locator("#estimates")).ToBeEmptyAsync();
         await size.FillAsync("-1 %");
         await size.PressAsync("Enter");
-        await Expect(position).ToHaveTextAsync("\u2713 within");
+        await Expect(position).ToHaveTextAsync("\u2713");
         await Expect(page.Locator("#live-map:not([aria-busy]) td.tested")).ToBeVisibleAsync();
         await Expect(size).ToBeFocusedAsync();
         await site.AssertHealthyAsync(page, $"what-if-{width}-{scheme}");

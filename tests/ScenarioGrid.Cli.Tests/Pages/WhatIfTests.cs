@@ -6,8 +6,8 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Pages;
 
@@ -117,17 +117,17 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Theory]
-    [InlineData(1_043_000, 271_000, 1_961_000, "1M USD", "270k to 1.97M USD")]
-    [InlineData(1_843_000, 271_000, 4_561_000, "1.8M USD", "270k to 4.6M USD")]
-    [InlineData(1_143_000, 637_000, double.PositiveInfinity, "1.1M USD", "at least 630k USD")]
+    [InlineData(1_043_000, 271_000, 1_961_000, "$1M", "$270k to $1.97M")]
+    [InlineData(1_843_000, 271_000, 4_561_000, "$1.8M", "$270k to $4.6M")]
+    [InlineData(1_143_000, 637_000, double.PositiveInfinity, "$1.1M", "at least $630k")]
     public void An_interval_is_rounded_outwards_but_not_onto_its_limit(
         double value, double low, double high, string shown, string interval)
     {
-        var limit = new LimitSpec(0, "p99", Comparison.Less, 2e6, "");
+        var limit = Metric.FromLimits(Bind(Crash.Replace("< 5M", "< 2M", StringComparison.Ordinal)))[0];
 
-        var view = new LiveEstimate("", Usd.Info, new Estimate(value, low, high, 1, 100), limit);
+        var reading = limit.Read(new Estimate(value, low, high, 1, 100));
 
-        Assert.Equal((shown, interval), (view.Value, view.Interval));
+        Assert.Equal((shown, interval), (limit.Format(reading.Value), limit.FormatInterval(reading)));
     }
 
     [Theory]
