@@ -8,7 +8,6 @@ using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
-using ScenarioGrid.Tests.Reporting.Memo;
 
 namespace ScenarioGrid.Tests;
 
@@ -38,7 +37,7 @@ public class ExampleTests
         var last = new ScenarioPlan(campaign).Cells.Count - 1;
         var results = Run(campaign, [0, last / 2, last]);
         Assert.All(results, r => Assert.Null(r.Error));
-        MemoLimits.AssertMet(CreateOutcome(campaign, read.StressCases, results));
+        Summaries.AssertFits(CreateOutcome(campaign, read.StressCases, results));
         return Verifier.Verify(Describe(campaign, results)).UseDirectory("Snapshots/Examples").UseFileName(example);
     }
 

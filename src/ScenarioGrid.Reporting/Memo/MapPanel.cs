@@ -92,7 +92,7 @@ public sealed class MapPanel
         new([new MemoColumn(RowTitle), .. Columns.Select(level => new MemoColumn(level, IsNumeric: true))], Rows);
 
     /// <summary>True if the tested square does not meet a limit on an exact figure.</summary>
-    internal bool BreachesExactLimit => _breachedExact.Length > 0;
+    private bool BreachesExactLimit => _breachedExact.Length > 0;
 
     private bool IsInDollars => _limit.Unit == Usd.Info || _limit.Unit == UsdPerToken.Info;
 
@@ -105,29 +105,6 @@ public sealed class MapPanel
     {
         var results = LimitResult.Evaluate(_campaign, square).ExceptBy(_breachedExact, result => result.Limit);
         return LimitResult.FindTightest(_campaign, results)!;
-    }
-
-    /// <summary>Returns the tightest of the limits that the edges describe, or null after an error.</summary>
-    private LimitResult? FindTightest(int row, int column)
-    {
-        var results = LimitResult.Evaluate(_campaign, _map.At(row, column));
-        return LimitResult.FindTightest(_campaign, results.ExceptBy(_breachedExact, result => result.Limit));
-    }
-
-    private bool Breaks(int row, int column) =>
-        FindTightest(row, column) is { Verdict: Verdict.Fail } or { Outcome.Margin: < 0 };
-
-    private bool Holds(int row, int column) => FindTightest(row, column)?.Verdict == Verdict.Pass;
-
-    private string Describe(int row, int column)
-    {
-        string?[] clauses =
-        [
-            row == TestedRow ? null : _phrases.Describe(_map.Rows!, _map.Rows!.Levels[row]),
-            column == _map.Columns.Tested ? null : _phrases.Describe(_map.Columns, _map.Columns.Levels[column]),
-        ];
-        var isLikely = FindTightest(row, column)!.Verdict == Verdict.Undecided;
-        return Prose.List(clauses.OfType<string>()) + (isLikely ? " (probably)" : "");
     }
 
     private MemoRow CreateRow(int row)

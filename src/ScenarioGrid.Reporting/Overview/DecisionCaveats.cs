@@ -61,8 +61,21 @@ internal sealed class DecisionCaveats(
         foreach (var note in TimeStepText.GetWarnings(context.Campaign, _data.Assessment))
         {
             var topic = TimeStepText.FindReason(_data.Assessment) is null ? Warning : Background;
-            yield return Caveat("time-step-differs", topic, "A result may depend on the time step", note.Text, note.Advice);
+            yield return Caveat("time-step-differs", topic, DescribeShorterTick(), note.Text, note.Advice);
         }
+    }
+
+    private string DescribeShorterTick()
+    {
+        var means = (_data.Assessment.TimeStep?.Cases ?? []).SelectMany(result => result.Means);
+        if (means.FirstOrDefault(mean => mean.IsMaterial) is not { } moved)
+        {
+            return "A result may depend on the time step";
+        }
+
+        var metric = Metric.Create(context.Campaign, context.Campaign.IndexOfMeasure(moved.Measure), "mean");
+        var (coarse, fine) = Figures.FormatPair(moved.Coarse, moved.Fine, metric.UnitInfo);
+        return Figures.Compact($"A shorter tick moves mean {metric.ShortLabel} from {coarse} to {fine}");
     }
 
     /// <summary>Names the part of an inherited loss, such as a price factor, that accounts for most of it.</summary>

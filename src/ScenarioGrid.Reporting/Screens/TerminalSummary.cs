@@ -25,8 +25,10 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
     [
         new(Findings: All, Objectives: All), new(Findings: 3, Objectives: 4), new(Findings: 2, Objectives: 3),
         new(Findings: 2, Objectives: 2, HasGaps: false), new(Findings: 1, Objectives: 2, HasGaps: false),
-        new(Findings: 1, Objectives: 1, HasGaps: false, Limits: 6, Stresses: 4),
-        new(Findings: 1, Objectives: 1, HasGaps: false, Limits: 3, Stresses: 2),
+        new(Findings: 1, Objectives: 1, HasGaps: false), new(Findings: 1, Objectives: 1, HasGaps: false, Topics: 3),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 2),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 2, Limits: 8, Stresses: 4),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 1, Limits: 4, Stresses: 2),
     ];
 
     private readonly SummaryScreen _screen = new(RunSummary.Create(data, runFolder));
@@ -91,7 +93,10 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
         var cases = stressed.GroupBy(row => row.Case, row => row.Metric.ShortLabel)
             .Select(alike => $"{alike.Key}: {string.Join(", ", alike.Distinct())}");
         lines.AddRange(LayOut(new LabelledRow("Worst case", [.. cases]), budget.Findings));
-        lines.AddRange(_screen.Findings.SelectMany(row => LayOut(row, budget.Findings)));
+        var topics = _screen.Findings;
+        lines.AddRange(topics.Take(budget.Topics).SelectMany(row => LayOut(row, budget.Findings)));
+        var counts = topics.Skip(budget.Topics).Select(row => $"{row.Label} ({row.Items.Count})");
+        lines.AddRange(LayOut(new LabelledRow("In the details", [.. counts])));
         if (_screen.Next is { } next)
         {
             lines.AddRange(LayOut(new MemoNote("Next", next.Advice) { Command = next.Command }, _layout));
@@ -114,7 +119,11 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
         var byLimit = _screen.Rows.ToLookup(row => row.Metric.Limit is not null);
         MetricRow[] rows = [.. byLimit[true].Take(budget.Limits), .. byLimit[false].Take(budget.Objectives)];
         var table = new TableBuilder<MetricRow>(rows);
-        table.AddText("Measure", row => row.Metric.Label);
+        
+        // Beside a limit under stress, an objective would otherwise seem to contradict it.
+        var isStressed = rows.Any(row => row.Reported is { StressCase: not null } or { Source: > ReadingSource.Tactic });
+        bool IsMilder(Metric metric) => isStressed && metric is { Limit: null, IsExact: false };
+        table.AddText("Measure", row => row.Metric.Label + (IsMilder(row.Metric) ? " (scenario)" : ""));
         foreach (var (index, column) in _screen.Summary.Columns.Index())
         {
             var heading = new MemoColumn(ReadingText.GetLabel(column.Role), IsNumeric: true);
@@ -176,6 +185,7 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
         return lines;
     }
 
-    /// <summary>The lines for each topic and each case, and the rows for objectives and limits.</summary>
-    private sealed record Budget(int Findings, int Objectives, bool HasGaps = true, int Limits = All, int Stresses = All);
+    /// <summary>The lines for each topic and each case, and the rows for objectives, topics and limits.</summary>
+    private sealed record Budget(
+        int Findings, int Objectives, bool HasGaps = true, int Topics = All, int Limits = All, int Stresses = All);
 }

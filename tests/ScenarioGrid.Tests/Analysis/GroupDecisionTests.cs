@@ -127,10 +127,10 @@ public class GroupDecisionTests
         var memo = WriteMemo(Run(Uncapped, "presets={proposal: {lend-*.supplyCap: 2x}}", Limit));
 
         var body = memo.Split("<details>")[0];
-        Assert.Matches("40M USD to 80M USD in lend-a.*80M USD to 160M USD in lend-b", body);
+        Assert.Matches("lend-a.supplyCap . 40M USD . 80M USD .\n. lend-b.supplyCap . 80M USD . 160M USD", body);
         Assert.Contains("do not change lend-c", body);
         Assert.Contains("debt of lend-a and lend-b is", body);
-        Assert.Contains("model of every lender", memo);
+        Assert.Contains("Applies to lend-a, lend-b, lend-c", memo);
     }
 
     [Theory]
@@ -177,18 +177,17 @@ public class GroupDecisionTests
 
         Assert.Equal(2, campaign.Instances.Count(lender => lender.FilledCaps.Contains("assets.rsETH.fillSupplyCap")));
         Assert.Empty(Assert.Single(outcome.Evidence.ChangeChecks).Untested);
-        Assert.Matches("^## .*: [Cc]aps from 1x to 1.2x", WriteMemo(outcome));
+        Assert.Matches("^## .*: Caps 1x → 1.2x", WriteMemo(outcome));
         var body = WriteMemo(outcome).Split("<details>")[0];
-        Assert.Contains("USD more from 2 lenders.", body);
-        Assert.Matches(@"\| lending \| New rsETH.*\s+\| lend-b \| New rsETH", body);
-        Assert.DoesNotContain("Exact figures (lend-b)", body);
+        Assert.Contains("Open credit (rsETH, lending)", body);
+        Assert.Contains("Open credit (rsETH, lend-b)", body);
         Assert.Contains("Exact figures (lend-b)", WriteMemo(outcome));
-        MemoLimits.AssertMet(outcome);
+        Summaries.AssertFits(outcome);
 
         string[] doubled =
             ["lend*.assets.WETH.supplyCap=4M WETH", "presets={proposal: {lend*.assets.WETH.supplyCap: 2x}}"];
         var riskier = Run(source.Bind(doubled, new())!);
-        Assert.Matches("Riskier loans: New WETH at lend-b .* also possible at lending", WriteMemo(riskier));
+        Assert.Matches("riskier loans. New WETH at lend-b .* also possible at lending", WriteMemo(riskier));
     }
 
     private static RunOutcome Run(params string[] overrides) => Run(GroupTests.Bind(overrides));

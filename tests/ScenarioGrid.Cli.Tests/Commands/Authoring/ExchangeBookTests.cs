@@ -105,9 +105,9 @@ public sealed class ExchangeBookTests : IDisposable
     [InlineData("--change MEME.openInterestCap=900k", "✓ Adopt")]
     [InlineData("--change MEME.openInterestCap=1.02M --depth MEME=100k", "✓ Adopt")]
     [InlineData("--change MEME.openInterestCap=1.02M", "the depth of MEME")]
-    [InlineData("--change MEME.openInterestCap=100M", "✗ Do not adopt")]
+    [InlineData("--change MEME.openInterestCap=100M", "✗ PROPOSAL FAILS")]
     [InlineData("--change MEME.initialMargin=2% --change MEME.maintenanceMargin=1% --depth MEME=10k", "✗ Do not")]
-    [InlineData($"{HigherBitcoinMargin} --depth BTC=1B", "✗ Do not adopt")]
+    [InlineData($"{HigherBitcoinMargin} --depth BTC=1B", "✗ PROPOSAL FAILS")]
     public async Task The_starter_adopts_only_a_sound_change_whose_inputs_are_known(string options, string verdict)
     {
         string[] files = ["--positions", GetCase("small/positions.csv"), "--assets", GetCase("small/markets.csv")];

@@ -165,7 +165,7 @@ public sealed class NewTermsTests : IDisposable
         var ended = await ConsoleRun.RunAsync(
             ["run", CampaignPath, "--set", "paths=16", "--set", "extraPaths=0", "--runs", _folder["runs"]]);
 
-        Assert.Matches("Do not adopt:", ended.Expect(ExitCode.LimitViolated).Out);
+        Assert.Matches("PROPOSAL FAILS", ended.Expect(ExitCode.LimitViolated).Out);
         var report = Directory.GetFiles(_folder["runs"], "report.json", SearchOption.AllDirectories)[0];
         Assert.DoesNotMatch("(?i)change.?not.?tested", await File.ReadAllTextAsync(report));
     }

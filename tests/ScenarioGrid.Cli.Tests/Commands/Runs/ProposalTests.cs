@@ -39,7 +39,7 @@ public sealed class ProposalTests : IDisposable
         var list = await ConsoleRun.RunAsync("list", "--runs", _folder.Path, "-o", "json");
 
         Assert.Single(GetSubjects("run", "limit-exceeded"));
-        Assert.Contains("Do not adopt", list.Out, StringComparison.Ordinal);
+        Assert.Contains("Proposal fails", list.Out, StringComparison.Ordinal);
     }
 
     [Fact]

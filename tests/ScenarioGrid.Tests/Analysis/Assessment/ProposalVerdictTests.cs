@@ -1,12 +1,12 @@
 using ScenarioGrid.Analysis;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
@@ -32,10 +32,10 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
-    [InlineData("cap-cut", "Adopt", "but still breaches")]
-    [InlineData("capo", "Adopt", "11.17")]
-    [InlineData("ltv-zero", "Adopt", "existing loans still breach")]
-    [InlineData("rseth-attack", "Do not adopt", "breaches")]
+    [InlineData("cap-cut", "Pass", "lowers-risk")]
+    [InlineData("capo", "Pass", "11.17")]
+    [InlineData("ltv-zero", "Pass", "Only existing loans")]
+    [InlineData("rseth-attack", "Fail", "✗")]
     [Trait("Run", "Nightly")]
     public async Task A_real_proposal_gets_its_verdict(string name, string label, string phrase)
     {
@@ -46,8 +46,8 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
         Assert.StartsWith($"{label}: ", headline, StringComparison.Ordinal);
         Assert.Contains(phrase, headline, StringComparison.Ordinal);
         Assert.All(data.Cells, cell => Assert.NotNull(cell.Name));
-        Assert.Equal(label == "Adopt", data.Recommendation!.Action == RecommendedAction.Change);
-        Assert.Equal(label == "Adopt", data.Assessment.Findings.All(f => f.Severity != FindingSeverity.Error));
+        Assert.Equal(label == "Pass", data.Recommendation!.Action == RecommendedAction.Change);
+        Assert.Equal(label == "Pass", data.Assessment.Findings.All(f => f.Severity != FindingSeverity.Error));
         Assert.All(data.Assessment.TimeStep!.Cases, check => Assert.Equal(campaign.Proposal, check.Cell));
     }
 
@@ -150,10 +150,10 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     }
 
     [Theory]
-    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Loose, "^Adopt")]
-    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Tight, "^Adopt(?!.*lowers the risk).* breached today")]
-    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", Loose, "^Not tested.* within a month")]
-    [InlineData("USDC.rateSlope: 8 %/yr", "lending.badDebt.prob < 1 %", "^Do not adopt.* same under the current terms")]
+    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Loose, "^Pass")]
+    [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Tight, "^Pass(?!.*lowers the risk).* breached today")]
+    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", Loose, "^NotTested.* within a month")]
+    [InlineData("USDC.rateSlope: 8 %/yr", "lending.badDebt.prob < 1 %", "^Fail.*Today fails")]
     public async Task A_change_of_rates_never_lowers_the_risk(string changes, string limits, string pattern)
     {
         var assets = $"""
@@ -205,7 +205,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
         var (_, headline) = await RunAsync(
             Create(book, "lending.openCredit.rsETH < 50M USD", Propose("rsETH.supplyCap: 530000")));
 
-        Assert.Matches("^Do not adopt: .*116M USD", headline);
+        Assert.Matches("^Fail: .*116M ✗", headline);
     }
 
     [Fact]
@@ -217,7 +217,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
 
         var (_, headline) = await RunAsync(Create(book, Tight, "presets={proposal: {lending.modes.m.debtCap: 0 USD}}"));
 
-        Assert.Matches("^Adopt: .*existing loans", headline);
+        Assert.Matches("^Pass: .*existing loans", headline);
     }
 
     [Fact]
@@ -262,11 +262,12 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     {
         const string Sweep = "sweep={lending.assets.WETH.supplyCap: [9000, 12000, 900000, none]}";
 
-        var (data, headline) = await RunAsync(Create(Linea, "lending.badDebt.p50 < 3M USD", Sweep, question));
+        var (data, _) = await RunAsync(Create(Linea, "lending.badDebt.p50 < 3M USD", Sweep, question));
 
         Assert.Equal(RunStatus.Pass, data.Assessment.Status);
         Assert.Equal([recommended], data.Recommendation!.Cell.Settings);
-        Assert.Matches("largest .* is 12,000.* breaks from 900,000", headline);
+        var byCap = RunSummary.Create(data).Configurations.ToDictionary(c => c.Settings[0], c => c.Limits[0].Mark);
+        Assert.Equal((Verdict.Pass, Verdict.Fail), (byCap[12_000], byCap[900_000]));
     }
 
     [Fact]
@@ -330,8 +331,10 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     {
         var result = await CampaignRunner.RunAsync(campaign);
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, result.Results, result.Evidence));
-        var memo = DecisionMemo.Create(data);
-        var headline = $"{memo.Label[2..]}: {memo.Title}. {string.Join(' ', memo.Verdict.Concat(memo.Effects))}";
+        var screen = new SummaryScreen(RunSummary.Create(data));
+        var findings = screen.Summary.Findings.Select(finding => $"{finding.Code} {finding}");
+        var marks = screen.Rows.Select(row => ReadingText.Format(row.Metric, row.Reported).Text);
+        var headline = $"{screen.Summary.Status}: {screen.Title} {string.Join(' ', marks.Concat(findings))}";
         output.WriteLine(headline);
         return (data, headline);
     }

@@ -7,7 +7,6 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Reporting;
 
@@ -85,15 +84,13 @@ public class UncoveredLossTests
     {
         var bytes = Samples.Bytes(ReportFormats.Find(format), Create("perps.badDebt.p50 < 1B USD"));
 
-        Assert.Matches("(5M USD for |bearer...\")the backstop vault", Encoding.UTF8.GetString(bytes));
+        Assert.Matches("5M for the backstop vault", Encoding.UTF8.GetString(bytes));
     }
 
     [Fact]
     public void A_fixed_oracle_is_a_caveat()
     {
-        var memo = DecisionMemo.Create(new ReportData(Create("both.p50 < 1B USD")));
-
-        Assert.Contains("the feed ignores", memo.Caveats[0].Text, StringComparison.Ordinal);
+        Assert.Equal("feed", Assert.Single(Create("both.p50 < 1B USD").Summarise().Find("oracle-ignores-market")).Subject);
     }
 
     [Fact]

@@ -41,7 +41,7 @@ public class FeedbackAttributionTests
         var (series, loops, _, _) = DiagnosticReruns.Run(outcome.Campaign, outcome.Frontier, runner);
         Assert.Equal([0], series.Select(s => s.Cell).Distinct());
         Assert.Equal([(0, false), (HighDebtCell, true)], loops.Select(l => (l.Cell, l.IsMaterial)));
-        Assert.Single(FeedbackText.GetSentences(new ReportData(outcome with { Feedback = loops })));
+        Assert.NotEmpty(FeedbackText.GetRows(new ReportData(outcome with { Feedback = loops })));
     }
 
     [Fact]

@@ -4,11 +4,9 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Tests.Bands;
-using ScenarioGrid.Tests.Reporting.Memo;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Tests.Analysis.Exposure;
 
@@ -84,15 +82,13 @@ public sealed class PegFailureTests : IDisposable
         var campaign = LoadStarter(factors, "paths=8", "uncertainties={}", $"limits=[{limit}]", "missing=[]");
         var outcome = CampaignRuns.RunAllCells(campaign);
 
-        var memo = DecisionMemo.Create(new ReportData(outcome));
+        var summary = outcome.Summarise();
 
-        var pegs = memo.Caveats.Select(note => note.Text).Concat(memo.Appendix)
-            .Where(text => text.StartsWith("Peg", StringComparison.Ordinal));
-        Assert.Equal(count, pegs.Count());
-        Assert.All(pegs, text => Assert.Matches(figures, text));
-        Assert.Contains(MemoLimits.GetSummary(memo), line => line.Contains("of USD0.", StringComparison.Ordinal));
-        Assert.Contains(memo.Caveats, note => note.Text.Contains("not fitted to quotes", StringComparison.Ordinal));
-        MemoLimits.AssertMet(outcome);
+        Assert.Equal(count, summary.Find("peg-failure").Count);
+        Assert.All(summary.Find("peg-failure"), finding => Assert.Matches(figures, finding.Detail));
+        Assert.Contains("USD0 fails", outcome.Print(), StringComparison.Ordinal);
+        Assert.Single(summary.Find("depth-assumed"));
+        Summaries.AssertFits(outcome);
     }
 
     /// <summary>Creates a book in which each factor backs one loan of dollars.</summary>

@@ -14,6 +14,7 @@ using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Tests.Analysis.StressMaps;
 
@@ -81,47 +82,38 @@ public sealed class StressMapTests
     }
 
     [Fact]
-    public async Task The_first_screen_states_the_scenario_and_the_nearest_breaches_without_changing_the_status()
+    public async Task The_first_screen_states_the_scenario_and_does_not_depend_on_the_map()
     {
         var outcome = Run("eth.price.p50 > 550 USD", $"{Crash}, size: -30 %}}, {Depeg}, {Flight}");
 
-        var before = DecisionMemo.Create(new ReportData(outcome));
-        var memo = DecisionMemo.Create(new ReportData(outcome with { Map = await MapAsync(outcome) }));
+        var mapped = outcome with { Map = await MapAsync(outcome) };
 
-        Assert.StartsWith(
-            "If ETH falls by 30 %, ETH falls by 3 % in 40 minutes and liquidity at the pool falls by 50 %, the median "
-            + "of price would be at least 679 USD", memo.Screen.Scenario, StringComparison.Ordinal);
         Assert.Equal(
-            [
-                "ETH falls by 50 % (shock \"crash\")",
-                "ETH falls by 40 % (shock \"crash\") and ETH falls by 10 % in 40 minutes (shock \"depeg\")",
-            ],
-            Assert.Single(memo.Screen.Breaks).Clauses);
-        Assert.Equal(GetHead(before), GetHead(memo));
+            ["ETH falls by 30%", "ETH falls by 3% in 40 minutes", "Liquidity at the pool falls by 50%"],
+            mapped.Summarise().Scenario[0].Stresses);
+        Assert.Equal(outcome.Print(), mapped.Print());
     }
 
     [Theory]
-    [InlineData("at: 1h", "ETH falls by 30 % and BTC falls by 5 % (starting together)")]
-    [InlineData("at: 30m", "BTC falls by 5 % and ETH falls by 30 % (starting 30 minutes later)")]
-    [InlineData("at: 1h, recovery: 2h", "BTC falls by 5 % and recovers with a half-life of 2 hours")]
+    [InlineData("at: 1h", "ETH falls by 30% and BTC falls by 5%")]
+    [InlineData("at: 30m", "BTC falls by 5% and ETH falls by 30% (starting 30 minutes later)")]
+    [InlineData("at: 1h, recovery: 2h", "BTC falls by 5% and recovers with a half-life of 2 hours")]
     public void The_scenario_states_the_order_and_the_recovery_of_price_moves(string timing, string expected)
     {
         var other = $"{{{timing}, shock: price-jump, market: btc, size: -5 %, fall: 0s}}";
 
         var outcome = Run("eth.price.p50 > 550 USD", $"{Crash}, size: -30 %}}, {other}");
 
-        var memo = DecisionMemo.Create(new ReportData(outcome));
-        Assert.Contains(expected, memo.Screen.Scenario, StringComparison.Ordinal);
+        Assert.Contains(expected, string.Join(" and ", outcome.Summarise().Scenario[0].Stresses));
     }
 
     [Fact]
     public async Task A_failing_scenario_shows_the_milder_stress_that_it_survives()
     {
-        var screen = await DescribeAsync("eth.price.p50 > 800 USD", $"{Crash}, size: -30 %}}");
+        var map = await DescribeAsync("eth.price.p50 > 800 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Contains("the median of price would be at most 700 USD.", screen.Scenario, StringComparison.Ordinal);
-        Assert.Equal(["ETH falls by 15 %"], Assert.Single(screen.Breaks).Clauses);
-        Assert.Equal(Verdict.Fail, screen.Map!.Rows[0].Values.Single(value => value.IsTested).Verdict);
+        Assert.Equal(Verdict.Pass, GetSquare(map, "15 %").Verdict);
+        Assert.Equal(Verdict.Fail, map.Rows[0].Values.Single(value => value.IsTested).Verdict);
     }
 
     [Fact]
@@ -129,13 +121,13 @@ public sealed class StressMapTests
     {
         const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, recovery: 0s}";
 
-        var screen = await DescribeAsync(
+        var map = await DescribeAsync(
             "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Crash}, size: -30 %}}, {Rally}");
 
-        var mildest = screen.Map!.Rows[0].Values.Skip(1).ToList();
+        var mildest = map.Rows[0].Values.Skip(1).ToList();
         Assert.Equal((Verdict.Pass, Verdict.Fail), (mildest[0].Verdict, mildest[^1].Verdict));
         Assert.EndsWith("\u2020", mildest[^1].Text, StringComparison.Ordinal);
-        Assert.Contains("the limit on price (btc)", screen.Map.Legend, StringComparison.Ordinal);
+        Assert.Contains("the limit on price (btc)", map.Legend, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -143,21 +135,21 @@ public sealed class StressMapTests
     [InlineData("1B USD", Verdict.Pass)]
     public async Task The_breach_of_an_exact_limit_gives_a_banner_and_neutral_squares(string bound, Verdict? expected)
     {
-        var screen = await DescribeAsync(
+        var map = await DescribeAsync(
             $"eth.price.p50 > 1 USD, bridge.quorumLoss < {bound}", $"{Crash}, size: -30 %}}", Bridge);
 
-        Assert.All(GetSquares(screen.Map!), square => Assert.Equal(expected, square.Verdict));
-        Assert.Equal(expected is null, screen.Map!.Banner is not null);
+        Assert.All(GetSquares(map), square => Assert.Equal(expected, square.Verdict));
+        Assert.Equal(expected is null, map.Banner is not null);
     }
 
     [Fact]
     public async Task The_breach_of_an_exact_limit_does_not_hide_where_a_simulated_limit_breaks()
     {
-        var screen = await DescribeAsync(
+        var map = await DescribeAsync(
             "eth.price.p50 > 650 USD, bridge.quorumLoss < 1M USD", $"{Crash}, size: -30 %}}", Bridge);
 
-        Assert.Equal("With all else as tested, another limit breaks if", screen.Breaks[0].Heading);
-        Assert.Equal(["ETH falls by 40 %"], screen.Breaks[0].Clauses);
+        Assert.Contains("✗", GetSquare(map, "40 %").Text);
+        Assert.DoesNotContain("✗", GetSquare(map, "30 %").Text);
     }
 
     [Theory]
@@ -167,12 +159,11 @@ public sealed class StressMapTests
     [InlineData("eth.price.p50 < 200000 USD", "+10000 %")]
     public async Task The_tested_square_is_on_the_map_whatever_the_size_of_a_shock(string limit, string size)
     {
-        var screen = await DescribeAsync(limit, $"{Crash}, size: {size}}}, {Depeg}");
+        var map = await DescribeAsync(limit, $"{Crash}, size: {size}}}, {Depeg}");
 
-        var tested = Assert.Single(GetSquares(screen.Map!), square => square.IsTested);
+        var tested = Assert.Single(GetSquares(map), square => square.IsTested);
         Assert.Matches(@"^\[[^U]+\]$", tested.Text);
-        Assert.EndsWith("in USD", screen.Map!.Caption, StringComparison.Ordinal);
-        Assert.All(screen.Breaks.SelectMany(list => list.Clauses), Assert.NotEmpty);
+        Assert.EndsWith("in USD", map.Caption, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -189,10 +180,9 @@ public sealed class StressMapTests
     [Fact]
     public async Task A_breach_under_a_milder_shock_is_reported()
     {
-        var screen = await DescribeAsync("eth.price.p50 < 750 USD", $"{Crash}, size: -30 %}}");
+        var map = await DescribeAsync("eth.price.p50 < 750 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Equal("With all else as tested, the limit breaks if", Assert.Single(screen.Breaks).Heading);
-        Assert.Equal(["ETH falls by 20 %"], screen.Breaks[0].Clauses);
+        Assert.Equal(Verdict.Fail, GetSquare(map, "20 %").Verdict);
     }
 
     [Theory]
@@ -347,15 +337,15 @@ public sealed class StressMapTests
         return (await StressMapper.ComputeAsync(campaign, settings ?? [], simulator, CancellationToken.None)).Map;
     }
 
-    private static IEnumerable<string> GetHead(DecisionMemo memo) =>
-        new ConsoleMemo(memo, "run").LayOutHead().Select(line => line.ToString());
-
     private static IEnumerable<MemoValue> GetSquares(MapPanel map) => map.Rows.SelectMany(row => row.Values.Skip(1));
 
-    private static async Task<FirstScreen> DescribeAsync(string limits, string stress, string instance = "")
+    private static MemoValue GetSquare(MapPanel map, string level) =>
+        map.Rows[0].Values[map.Columns.ToList().IndexOf(level) + 1];
+
+    private static async Task<MapPanel> DescribeAsync(string limits, string stress, string instance = "")
     {
         var outcome = CampaignRuns.RunAllCells(Create(limits, stress, instance));
-        return DecisionMemo.Create(new ReportData(outcome with { Map = await MapAsync(outcome) })).Screen;
+        return new MapPanel(outcome.Campaign, (await MapAsync(outcome))!);
     }
 
     private static RunOutcome Run(string limits, string stress) => CampaignRuns.RunAllCells(Create(limits, stress));

@@ -6,6 +6,7 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Reporting.Formats;
 
@@ -16,7 +17,7 @@ public class JsonReportTests
     {
         var outcome = SampleOutcome.TwoAxes();
         var root = Json(outcome);
-        Assert.Equal(JsonReport.SchemaVersion, (int)root["schemaVersion"]!);
+        Assert.Equal(6, (int)root["schemaVersion"]!);
         Assert.Equal(outcome.Campaign.Seed, (ulong)root["seed"]!);
         Assert.Equal(outcome.Provenance.ResultHash, (string)root["provenance"]!["resultHash"]!);
         var cells = root["cells"]!.AsArray();
@@ -42,7 +43,7 @@ public class JsonReportTests
         var failed = Json(SampleOutcome.Failing())["cells"]!.AsArray().Where(c => c!["error"] is not null).ToList();
         Assert.Equal(8, failed.Count);
         Assert.All(failed, c => Assert.Contains("path 17 at tick 204", (string)c!["error"]!, StringComparison.Ordinal));
-        Assert.All(failed, c => Assert.Null(c!["objectives"]));
+        Assert.All(failed, c => Assert.Empty(c!["objectives"]!.AsArray()));
     }
 
     [Fact]
@@ -124,6 +125,18 @@ public class JsonReportTests
         var origins = root["inputs"]!.AsArray().ToDictionary(n => (string)n!["name"]!, n => (string)n!["origin"]!);
         Assert.Equal("file", origins["vaults.window"]);
         Assert.Equal("assumed-default", origins["vaults.keeperCapital"]);
+    }
+
+    [Fact]
+    public void The_published_schema_is_that_of_the_summary()
+    {
+        var path = Path.Combine(Corpus.Root, "docs", "reference", "report.schema.json");
+        if (Environment.GetEnvironmentVariable("SCENARIOGRID_UPDATE_SNAPSHOTS") == "1")
+        {
+            File.WriteAllText(path, SummaryJson.CreateSchema());
+        }
+
+        Assert.Equal(SummaryJson.CreateSchema(), File.ReadAllText(path));
     }
 
     private static JsonNode Json(RunOutcome outcome) =>

@@ -10,15 +10,14 @@ namespace ScenarioGrid.Tests.Reporting.Formats;
 public class MarkdownReportTests
 {
     [Fact]
-    public void The_summary_contains_the_verdict_limits_chart_and_hashes()
+    public void The_summary_contains_the_verdict_limits_and_hashes()
     {
         var outcome = SampleOutcome.TwoAxes();
         var text = Text(outcome);
-        Assert.StartsWith("## oracle-window\n", text, StringComparison.Ordinal);
-        Assert.Contains("**\u2713 Pass: ", text, StringComparison.Ordinal);
-        Assert.Contains("| &lt; 2.5M USD | pass |", text, StringComparison.Ordinal);
+        Assert.StartsWith("## ✓ Passes", text, StringComparison.Ordinal);
+        Assert.Contains("| \\$2.5M |", text, StringComparison.Ordinal);
         Assert.Contains(outcome.Provenance.ResultHash[..12], text, StringComparison.Ordinal);
-        Assert.Contains("](chart.png)", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("![", text, StringComparison.Ordinal);
         Assert.EndsWith("\n\n</details>\n", text, StringComparison.Ordinal);
     }
 
@@ -26,17 +25,16 @@ public class MarkdownReportTests
     public void Markup_in_names_is_escaped()
     {
         var text = Text(SampleOutcome.Hostile("<b>[x](y)|`"));
-        Assert.StartsWith("## &lt;b&gt;\\[x\\](y)\\|\\`\n", text, StringComparison.Ordinal);
+        Assert.Contains("&lt;b&gt;\\[x\\](y)\\|\\`", text, StringComparison.Ordinal);
         Assert.DoesNotContain("<b>", text, StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_headline_distinguishes_a_failed_run_from_an_incomplete_one()
     {
-        Assert.Contains("**\u2717 Fail: ",
+        Assert.Contains("## ✗ Nothing passes",
             Text(SampleOutcome.FailingWithoutErrors()), StringComparison.Ordinal);
-        Assert.Contains("**? Incomplete: No recommendation yet**\n\n8 of 54 configurations could not be computed.",
-            Text(SampleOutcome.Failing()), StringComparison.Ordinal);
+        Assert.Contains("## ? Incomplete", Text(SampleOutcome.Failing()), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -49,7 +47,7 @@ public class MarkdownReportTests
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Reason = DecisionReason.NonePasses };
         outcome = outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } };
         var text = Text(outcome.Reassess());
-        Assert.Contains("**? Undecided: ", text, StringComparison.Ordinal);
+        Assert.Contains("## ? Undecided", text, StringComparison.Ordinal);
     }
 
     private static string Text(RunOutcome outcome) =>

@@ -5,8 +5,6 @@ using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models.Formulas.OrderBooks;
-using ScenarioGrid.Reporting.DecisionCharts;
-using ScenarioGrid.Reporting.Drawing;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Tests.Engine.Loading;
 
@@ -17,24 +15,24 @@ public class ChangeSummaryTests
     internal static readonly string Folder = Path.Combine(Corpus.Root, "tests", "cases", "posts");
 
     [Theory]
-    [InlineData("rsETH.supplyCap=530000", "rsETH supply cap from 480,000 to 530,000", "116M USD, up from 0.93M.")]
+    [InlineData("rsETH.supplyCap=530000", "rsETH supply cap from 480,000 to 530,000", "0.93M USD|116M USD")]
     [InlineData("rsETH.supplyCap=none", "rsETH supply cap removed", "664M USD")]
-    [InlineData("WETH.ltv=0%", "WETH LTV from 80.5 % to 0 %", "0 USD, down from 664M USD")]
+    [InlineData("WETH.ltv=0%", "WETH LTV from 80.5 % to 0 %", "664M USD|0 USD")]
     [InlineData("rsETH.supplyCap=530,000", "rsETH supply cap from 480,000 to 530,000", "116M USD")]
     [InlineData("WETH.frozen=true", "WETH frozen", "0 USD")]
-    [InlineData("USDC.borrowable=false", "USDC borrowing disabled", "0 USDC, down from 200,000,000 USDC")]
+    [InlineData("USDC.borrowable=false", "USDC borrowing disabled", "200,000,000 USDC|0 USDC")]
     [InlineData("LINK.supplyCap=1000000 LINK.ltv=40%", "LINK listing with a supply cap of 1,000,000", "6M USD")]
     [InlineData("WETH.rateKink=94% WETH.rateSlope=2.45%/yr", "WETH optimal utilisation to 94 % and", "2.43 %/yr")]
     [InlineData("modes.rseth.ltv=90% modes.rseth.threshold=91%", "LTV in mode rseth to 90 % and", "136M USD of debt")]
-    [InlineData("modes.rseth.debtCap=closed", "Debt cap in mode rseth set to 0 USD", "0 USD, down from an unlimited")]
-    public void The_title_names_the_change_and_the_first_sentence_its_main_effect(
+    [InlineData("modes.rseth.debtCap=closed", "Debt cap in mode rseth set to 0 USD", "unlimited|0 USD")]
+    public void The_title_names_the_change_and_the_tables_its_main_effect(
         string changes, string title, string effect)
     {
         var summary = ChangeSummary.Create(Compare(changes));
         var ofTotals = ChangeSummary.Create(Compare(changes, hasAccounts: false));
 
         Assert.StartsWith(title, summary.Title, StringComparison.Ordinal);
-        Assert.Contains(effect, summary.Sentences[0], StringComparison.Ordinal);
+        Assert.Contains(effect, Flatten(summary), StringComparison.Ordinal);
         Assert.All([summary, ofTotals], each => Assert.InRange(each.Sentences[0].Split(' ').Length, 1, 19));
         var rows = summary.Blocks.Concat(ofTotals.Blocks).SelectMany(b => b.Tables).SelectMany(table => table.Rows);
         Assert.All(rows.SelectMany(row => row.Values), value => Assert.DoesNotMatch("NaN|\u221e|1/yr", value.Text));
@@ -89,18 +87,14 @@ public class ChangeSummaryTests
 
         var summary = ChangeSummary.Create(ChangeParser.Parse(new PositionBook([asset], []), ["A.borrowCap=500M"]));
 
-        Assert.Matches("cash limits.* 999,900 A.* 499,999,900 A", string.Join(' ', summary.Sentences));
+        Assert.Matches(@"499,999,900 A.*Available to borrow.*\|999,900 A", Flatten(summary));
         Assert.Equal("< 0.001 %", summary.Blocks[0].Tables[0].Rows[0].Values[^1].Text);
     }
 
-    [Theory]
-    [InlineData("WETH.slope1=2.6%", true)]
-    [InlineData("WETH.slope2=40%", false)]
-    public void The_steep_end_of_the_rate_curves_is_cut_off_unless_it_changes(string change, bool isCut)
+    private static string Flatten(ChangeSummary summary)
     {
-        var captions = RateChart.Create(ChangedAsset.List(Compare(change))[0])!.Shapes.OfType<Caption>();
-
-        Assert.Equal(isCut, captions.Any(caption => caption.Text.Contains("continue", StringComparison.Ordinal)));
+        var rows = summary.Blocks.SelectMany(block => block.Tables).SelectMany(table => table.Rows);
+        return string.Join('|', rows.SelectMany(row => row.Values).Select(value => value.Text).Concat(summary.Sentences));
     }
 
     private static BookComparison Compare(string changes, bool hasAccounts = true)

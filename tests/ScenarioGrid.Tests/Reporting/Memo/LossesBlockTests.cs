@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Memo;
@@ -28,7 +29,7 @@ public class LossesBlockTests
     [Fact]
     public void Instances_are_ranked_and_only_losses_of_one_type_are_added()
     {
-        var losses = GetMemo(Create(Limit, Theft)).Losses;
+        var losses = GetLosses(Create(Limit, Theft));
 
         string[] expected =
         [
@@ -49,7 +50,7 @@ public class LossesBlockTests
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Create(Limit, Theft)));
 
-        Assert.Matches(@"(?s)Largest of 3 losses.*lend-1-0.*\s65M\sUSD", text);
+        Assert.Matches(@"(?s)Who loses.*lend-1-0.*\s65M\sUSD", text);
         Assert.DoesNotMatch(@"165M\sUSD", text);
     }
 
@@ -64,19 +65,19 @@ public class LossesBlockTests
     }
 
     [Fact]
-    public void A_single_losing_instance_is_not_ranked()
+    public void A_single_losing_instance_is_listed()
     {
         Dictionary<string, double> amounts = new() { ["lend-0-0.badDebt"] = 1e6, ["lend-1-0.badDebt"] = 1e-6 };
 
-        Assert.True(GetMemo(Create(Limit, amounts)).Losses.IsEmpty);
+        Assert.Single(GetRows(GetLosses(Create(Limit, amounts))));
     }
 
     [Fact]
     public void The_victims_of_a_theft_are_named_even_if_no_lender_has_bad_debt_yet()
     {
-        var memo = GetMemo(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
+        var losses = GetLosses(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
 
-        Assert.Contains("attacker: 7M USD", Assert.Single(memo.Losses.Notes).Text, StringComparison.Ordinal);
+        Assert.Contains("attacker: 7M USD", Assert.Single(losses.Notes).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -84,11 +85,10 @@ public class LossesBlockTests
     {
         const string Proposal = "current: {bridge.threshold: 1}\npresets: {proposal: {bridge.threshold: 2}}\n";
         var outcome = Create(Limit + Proposal, Theft, new() { ["lend-1-3.badDebt"] = 200e6 });
-        var memo = GetMemo(outcome);
+        var losses = GetLosses(outcome);
 
-        Assert.Equal("lend-1-3|chain-1|bad debt|0 USD|200M USD", GetRows(memo.Losses).First());
-        Assert.Contains(MemoLimits.GetSummary(memo), line => line.StartsWith("lend-1-3", StringComparison.Ordinal));
-        MemoLimits.AssertMet(outcome);
+        Assert.Equal("lend-1-3|chain-1|bad debt|0 USD|200M USD", GetRows(losses).First());
+        Summaries.AssertFits(outcome);
     }
 
     [Fact]
@@ -110,18 +110,16 @@ public class LossesBlockTests
         var amounts = Enumerable.Range(0, 48).ToDictionary(i => $"lend-{i / 4}-{i % 4}.badDebt", i => (i + 1) * 1e6);
         const string Limits = "limits: [lend-*.badDebt.p50 < 30.5M USD]\nstore: []";
         var outcome = CreateFromFile(SampleSystem.Write(chains: 12) + Limits, amounts);
-        var memo = GetMemo(outcome);
+        var losses = GetLosses(outcome);
 
-        MemoLimits.AssertMet(outcome);
+        Summaries.AssertFits(outcome);
         Assert.Equal(400, outcome.Campaign.Instances.Count);
-        Assert.Equal((10, 12), (GetRows(memo.Losses).Count(), GetRows(memo.Impact).Count()));
-        Assert.Contains("lend-11-3", GetRows(memo.Impact).First(), StringComparison.Ordinal);
-        var summary = string.Join('\n', MemoLimits.GetSummary(memo));
-        Assert.Matches("18 fail and 30 pass", summary);
-        Assert.Matches("48 losses.*\nlend-11-3.*\nlend-11-2.*\nlend-11-1", summary);
+        Assert.Equal(48, GetRows(losses).Count());
+        Assert.Matches("lend-11-3.*\n.*lend-11-2(?s:.*)more rows", outcome.Print());
     }
 
-    private static DecisionMemo GetMemo(RunOutcome outcome) => DecisionMemo.Create(new ReportData(outcome));
+    private static MemoBlock GetLosses(RunOutcome outcome) =>
+        new EvidenceBlocks(new ReportData(outcome)).Exposure().Single(block => block.Id == "losses");
 
     private static IEnumerable<string> GetRows(MemoBlock block) =>
         block.Tables[0].Rows.Select(row => string.Join('|', row.Values.Select(value => value.Text)));

@@ -9,32 +9,19 @@ namespace ScenarioGrid.Tests.Reporting.Summary;
 public class FeedbackTextTests
 {
     [Fact]
-    public void A_material_loop_gets_one_sentence_and_a_table()
+    public void A_material_loop_gets_a_table()
     {
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
         var material = Loop(choice, withImpact: 29e6, withoutImpact: 5.9e6, badDebt: 5.4e6);
         var immaterial = Loop(cell: 0, withImpact: 6e6, withoutImpact: 5.9e6, badDebt: 0);
         outcome = outcome with { Feedback = [material, immaterial] };
-        var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
 
         // The additional liquidations per dollar are (29 - 5.9) / 5.9 = 3.92.
-        Assert.Matches("vaults .* 3.92 .* 5.4M USD .* 0 USD", sentence);
         Assert.Equal(2, FeedbackText.GetRows(new ReportData(outcome)).Count());
-        Assert.Contains(sentence, HtmlReportTests.Page(outcome), StringComparison.Ordinal);
+        Assert.Contains("3.92", HtmlReportTests.Page(outcome), StringComparison.Ordinal);
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find("md"), outcome));
         Assert.Contains(" | vaults | 3.92 | 29M USD | 5.9M USD | 5.4M USD | 0 USD |\n", text, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void The_configuration_is_named_if_it_is_not_the_recommended_one()
-    {
-        var outcome = SampleOutcome.TwoAxes();
-        outcome = outcome with { Feedback = [Loop(cell: 0, withImpact: 29e6, withoutImpact: 0, badDebt: 5.4e6)] };
-        var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
-        Assert.Matches("^With the window at 1 minute", sentence);
-        var current = outcome with { Campaign = outcome.Campaign with { Current = 0 } };
-        Assert.Matches("^In the current", Assert.Single(FeedbackText.GetSentences(new ReportData(current))));
     }
 
     [Fact]
@@ -43,9 +30,8 @@ public class FeedbackTextTests
         var outcome = SampleOutcome.TwoAxes();
         var choice = outcome.Frontier.Recommendation!.Cell.Index;
         outcome = outcome with { Feedback = [Loop(choice, withImpact: 6e6, withoutImpact: 6e6, badDebt: 2e6)] };
-        var sentence = Assert.Single(FeedbackText.GetSentences(new ReportData(outcome)));
-        Assert.Matches("2M USD .* 0 USD", sentence);
-        Assert.DoesNotContain("liquidations", sentence, StringComparison.Ordinal);
+        var row = Assert.Single(FeedbackText.GetRows(new ReportData(outcome)));
+        Assert.Equal(["0", "6M USD", "6M USD", "2M USD", "0 USD"], row.Texts.Skip(2));
     }
 
     [Fact]
@@ -53,7 +39,6 @@ public class FeedbackTextTests
     {
         var loop = Loop(cell: 0, withImpact: 6e6, withoutImpact: 5.9e6, badDebt: 0);
         var outcome = SampleOutcome.TwoAxes() with { Feedback = [loop] };
-        Assert.Empty(FeedbackText.GetSentences(new ReportData(outcome)));
         Assert.Empty(FeedbackText.GetRows(new ReportData(outcome)));
     }
 

@@ -1,10 +1,8 @@
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Tests.Reporting.Memo;
+namespace ScenarioGrid.Tests.Reporting.Overview;
 
-public class TotalLossNotesTests
+public class TotalLossTests
 {
     private const string Text = """
         version: 1
@@ -35,9 +33,9 @@ public class TotalLossNotesTests
         Estimate[] estimates = [.. values.SelectMany(value => campaign.Statistics.Select(_ => value))];
         var outcome = SampleAssessment.CreateOutcome(campaign, [new(0, estimates, null), new(1, estimates, null)]);
 
-        var notes = DecisionMemo.Create(new ReportData(outcome)).Impact.Notes.Where(n => n.Label == "Total loss");
+        var notes = outcome.Summarise().Find("total-loss");
 
         Assert.Equal(isTotal ? 1 : 0, notes.Count());
-        Assert.All(notes, note => Assert.Matches("^In the proposed configuration, .* 2M USD .*depositors", note.Text));
+        Assert.All(notes, note => Assert.Equal((1, 2e6), (note.Cell, note.Figures["stake"])));
     }
 }
