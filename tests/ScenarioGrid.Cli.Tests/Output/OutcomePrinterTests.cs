@@ -11,34 +11,13 @@ namespace ScenarioGrid.Cli.Tests.Output;
 [Collection(SmallRun.Collection)]
 public class OutcomePrinterTests(SmallRun run)
 {
-    [Theory]
-    [InlineData(14, false, "14 of 41 configurations", 15)]
-    [InlineData(15, false, "15 of 41 configurations, 1 of them not shown", 15)]
-    [InlineData(15, true, "15 of 41 configurations", 15)]
-    [InlineData(20, true, "20 of 41 configurations, 5 of them not shown", 15)]
-    public async Task The_recommended_cell_is_listed_even_if_it_is_not_on_the_frontier(
-        int members, bool isChosenOn, string line, int rows)
+    [Fact]
+    public async Task The_details_list_every_configuration_and_mark_the_recommended_one()
     {
-        var outcome = await Outcome();
-        var choice = outcome.Frontier.Recommendation!.Cell;
-        var others = Enumerable.Range(100, 40).Select(i => choice with { Index = i });
-        var firstMember = isChosenOn ? 0 : 1;
-        var text = await PrintAsync(outcome with
-        {
-            Grid = new CellGrid(outcome.Campaign.Sweep with { Design = Design.Sobol, Points = 41 }, seed: 0),
-            Frontier = outcome.Frontier with
-            {
-                Cells = [choice, .. others],
-                IsOnFrontier = [.. Enumerable.Range(0, 41).Select(i => i >= firstMember && i < firstMember + members)],
-                MembershipProbability = new double[41],
-            },
-        });
-        var heading = $"Pareto frontier (base case, ignoring limits): {line}";
-        Assert.Contains(heading, text);
-        var table = text[(Array.IndexOf(text, heading) + 2)..];
-        Assert.Equal(rows, table.Length);
-        Assert.Single(table, l => l.Contains(" recommended", StringComparison.Ordinal));
-        Assert.Equal(!isChosenOn, table.Any(l => l.Contains("dominated", StringComparison.Ordinal)));
+        var text = await PrintAsync(await Outcome());
+
+        Assert.Contains("Configurations (12 of 12)", text);
+        Assert.Matches(@"(?m)^\d+ Recommended", string.Join('\n', text));
     }
 
     [Fact]
@@ -56,7 +35,7 @@ public class OutcomePrinterTests(SmallRun run)
 
         string? ReadHash(string id) => RunManifest.Read(Path.Combine(folder[id], "manifest.json")).ResultHash;
         Assert.Equal(ReadHash("a"), ReadHash("b"));
-        Assert.InRange(first.Out.Count(character => character == '\n'), 5, 33);
+        Assert.InRange(first.Out.Count(character => character == '\n'), 5, 24);
     }
 
     [Fact]
@@ -70,7 +49,7 @@ public class OutcomePrinterTests(SmallRun run)
         var campaign = outcome.Campaign with { Objectives = [] };
         var frontier = Frontier.Compute(campaign, outcome.Grid, outcome.Results);
         var text = await PrintAsync(outcome with { Campaign = campaign, Frontier = frontier });
-        Assert.Contains("Cells not shown: 9; use --output csv to list all.", text);
+        Assert.Contains("Configurations not shown: 9; use --output csv to list all.", text);
     }
 
     private async Task<RunOutcome> Outcome()

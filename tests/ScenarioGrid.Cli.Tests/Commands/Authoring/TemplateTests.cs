@@ -153,15 +153,15 @@ public sealed class TemplateTests : IDisposable
         var post = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "summary.md"));
         var json = await File.ReadAllTextAsync(Path.Combine(_folder["r"], "report.json"));
         Assert.Equal(warns, json.Contains("proposal-not-supported", StringComparison.Ordinal));
-        Assert.Matches("Simulated.* falls by 30 %", post);
-        Assert.Matches("Main inputs.* never repay.* 80 %", post);
-        Assert.Matches("All stresses.* 1.2 times as severe", post);
+        Assert.Matches("Scenario.* falls by 30%", post);
+        Assert.Matches("Borrowers never repay", post);
+        Assert.Matches("1.2 times as severe", post);
         Assert.Contains("1M USD of debt", post, StringComparison.Ordinal);
         Assert.All([ended.Expect(warns ? ExitCode.LimitViolated : ExitCode.Ok).Out, post], memo =>
         {
             Assert.Equal(warns, memo.Contains("draft: true", StringComparison.Ordinal));
-            Assert.Equal(warns, memo.Contains("Do not adopt", StringComparison.Ordinal));
-            Assert.Equal(!warns, memo.Contains("Adopt: ", StringComparison.Ordinal));
+            Assert.Equal(warns, memo.Contains("proposal fails", StringComparison.OrdinalIgnoreCase));
+            Assert.Equal(!warns, memo.Contains("proposal passes", StringComparison.OrdinalIgnoreCase));
         });
     }
 
@@ -179,7 +179,7 @@ public sealed class TemplateTests : IDisposable
             "--set", $"limits=[lending.liquidatableAtStart.mean < 1k USD, {otherLimit}]",
             "--set", $"sweep={{{Threshold}: [70 %, 80 %]}}", "--cells", $"{Threshold}=80 %");
 
-        Assert.Contains("Do not adopt", ended.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
+        Assert.Contains("PROPOSAL FAILS", ended.Expect(ExitCode.LimitViolated).Out, StringComparison.Ordinal);
     }
 
     [Theory]

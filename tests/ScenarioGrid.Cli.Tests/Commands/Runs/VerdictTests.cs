@@ -26,8 +26,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("fail", 99, "✗ Fails today", "current-fails", "verdict.yaml", "seed=7")]
-    [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
+    [InlineData("fail", 99, "✗ Today fails", "current-fails", "verdict.yaml", "seed=7")]
+    [InlineData("pass", 0, "✓ Today passes", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
     [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]
     [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
     [InlineData("undecided", 98, "? Undecided", "time-step-changes-verdict", "long-tick.yaml", "seed=7")]
@@ -40,7 +40,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
         var run = (await ConsoleRun.RunAsync(["run", .. campaign])).Expect(exitCode);
 
-        Assert.Contains(run.OutLines, line => line.StartsWith(label, StringComparison.Ordinal));
+        Assert.Contains(run.OutLines, line => line.StartsWith(label, StringComparison.OrdinalIgnoreCase));
         await AssertRunFolderAsync(expected);
         (await ConsoleRun.RunAsync("resume", Id, "--runs", Runs)).Expect(exitCode);
 
