@@ -22,6 +22,7 @@ public sealed record ChartAxis(string Name)
 
     public double? Min { get; init; }
 
+    /// <summary>The end of the axis. Without a <see cref="Min"/>, it is rounded up.</summary>
     public double? Max { get; init; }
 
     /// <summary>Creates an axis with a unit that suits the values.</summary>
@@ -51,6 +52,6 @@ public enum ChartScale
 
 public sealed record AxisLimit(double Value, bool IsUpper);
 
-public sealed record AxisMark(double Value, string Label);
+public sealed record AxisMark(double Value, string Label, bool IsAlert = false);
 
 public sealed record AxisRange(double From, double To, string Label);

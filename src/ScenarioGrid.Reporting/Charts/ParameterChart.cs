@@ -12,7 +12,7 @@ internal sealed class ParameterChart
     private const int MaxLimits = 4;
 
     /// <summary>A larger share is drawn at this height with its value, so that the limit remains legible.</summary>
-    private const double MaxShare = 4;
+    private const double MaxShare = 15;
 
     /// <summary>The share of the axis that a label needs. Values that lie closer are spaced evenly instead.</summary>
     private const double MinGap = 0.18;
@@ -31,7 +31,8 @@ internal sealed class ParameterChart
         _line = [.. sweep.GetNeighbours(axis, MaxPoints).Union(compared).OrderBy(c => c.Settings[axis])];
 
         // A second failure in a row adds nothing, and would stretch both axes.
-        while (_line is [_, _, .., { Status: RunStatus.Fail }, { Status: RunStatus.Fail } last] && !compared.Contains(last))
+        while (_line is [_, .., { Status: RunStatus.Fail }, { Status: RunStatus.Fail } last]
+            && !compared.Contains(last))
         {
             _line.Remove(last);
         }
@@ -46,33 +47,42 @@ internal sealed class ParameterChart
 
     private SeriesStyle Style => Parameter.Unit is null ? SeriesStyle.Points : SeriesStyle.ConnectedPoints;
 
+    private string Legend => _line.Exists(c => c.Limits.Any(r => r.IsPartial)) ? PlottedSweep.HollowLegend : "";
+
+    /// <summary>Creates the chart of the shares of the limits.</summary>
+    /// <remarks>Lower limits and limits of zero have no share. If one binds, it is drawn in its own unit.</remarks>
     public Chart Create()
     {
-        var ticks = _line.Zip(_positions, (c, position) =>
-            new AxisMark(position, $"{_sweep.FormatValue(c, _axis)}\n{_sweep.FindRole(c.Cell)}".TrimEnd()));
-        var x = new ChartAxis(Parameter.Label) { Ticks = [.. ticks], Min = -0.08, Max = 1.04 };
-        var legend = _line.Exists(c => c.Limits.Any(reading => reading.IsPartial)) ? " ○ Not all cases ran." : "";
-
-        // Lower limits and limits of zero have no share. If one of them binds, it is drawn in its own unit.
         var ranked = _sweep.Metrics.OrderBy(m => !_line.Exists(c => m.Read(c).Mark == Verdict.Fail)).ToList();
         if (ranked[0].Read(_sweep.Reported).Share is null)
         {
-            var own = new CartesianPlot(x, ranked[0].CreateAxis(_line), [CreateValues(ranked[0])]);
-            var caption = own.Y.Limit is null ? "With 95% intervals." : "Green: within the limit.";
-            return new Chart("response", "Effect of the parameter", caption + legend, [own]);
+            return Create(ranked[0]);
         }
 
         var limits = ranked.Where(limit => limit.Read(_sweep.Reported).Share is not null).Take(MaxLimits).ToList();
         var y = ChartAxis.Create("Share of limit", Fraction.Info, [1]) with { Limit = new AxisLimit(1, IsUpper: true) };
-        var plot = new CartesianPlot(x, y, [.. limits.Select(CreateShares)]) { Marks = [.. MarkBoundaries().Take(1)] };
+        var plot = CreatePlot(y, [.. limits.Select(CreateShares)]);
         var scope = limits.Count < _sweep.Limits.Count ? $" {limits.Count} of {_sweep.Limits.Count} shown." : "";
-        return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{legend}", [plot]);
+        return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{Legend}", [plot]);
     }
 
-    private ChartSeries CreateValues(PlottedMetric plotted)
+    /// <summary>Creates the chart of one limit or objective in its own unit.</summary>
+    public Chart Create(PlottedMetric plotted)
     {
-        var points = _line.Select((c, i) => CreatePoint(plotted, i, unit: 1) with { Colour = PlottedSweep.GetColour(c) });
-        return new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
+        var points = _line.Select((c, i) => CreatePoint(plotted, i, 1) with { Colour = PlottedSweep.GetColour(c) });
+        var series = new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
+        var caption = plotted.Metric.Limit is null ? "In the scenario." : $"Green: within the limit.{Legend}";
+        var plot = CreatePlot(plotted.CreateAxis(_line), [series]);
+        return new Chart("response", Prose.Capitalise(plotted.Metric.ShortLabel), caption, [plot]);
+    }
+
+    private CartesianPlot CreatePlot(ChartAxis y, ChartSeries[] series)
+    {
+        var ticks = _line.Zip(_positions, (c, position) => new AxisMark(position, _sweep.FormatValue(c, _axis)));
+        var x = new ChartAxis(Parameter.Label) { Ticks = [.. ticks], Min = -0.08, Max = 1.03 };
+        var roles = _line.Zip(_positions, (c, position) => new AxisMark(position, _sweep.FindRole(c.Cell) ?? ""));
+        AxisMark[] marks = [.. roles.Where(role => role.Label.Length > 0), .. MarkBoundaries().Take(1)];
+        return new CartesianPlot(x, y, series) { Marks = marks };
     }
 
     private ChartSeries CreateShares(PlottedMetric limit, int index)
@@ -116,7 +126,7 @@ internal sealed class ParameterChart
             {
                 var share = (value - _values[next - 1]) / (_values[next] - _values[next - 1]);
                 var position = _positions[next - 1] + share * (_positions[next] - _positions[next - 1]);
-                yield return new AxisMark(position, $"Limit reached at {Parameter.Format(value)}");
+                yield return new AxisMark(position, $"Limit reached at {Parameter.Format(value)}", IsAlert: true);
             }
         }
     }

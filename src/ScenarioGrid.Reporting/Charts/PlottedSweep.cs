@@ -7,6 +7,9 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>A limit or an objective, and the way to read it from a configuration.</summary>
 internal sealed record PlottedMetric(Metric Metric, Func<ConfigurationSummary, Reading> Read)
 {
+    /// <summary>True for an objective that is not only reported.</summary>
+    public bool IsOptimised => Metric is { Limit: null, IsHigherBetter: not null };
+
     public ChartAxis CreateAxis(IEnumerable<ConfigurationSummary> configurations)
     {
         var values = configurations.Select(configuration => Read(configuration).Value).Append(Metric.Limit ?? 0);
@@ -21,6 +24,8 @@ internal sealed record PlottedMetric(Metric Metric, Func<ConfigurationSummary, R
 /// <summary>The configurations of a summary, arranged around the reported one.</summary>
 internal sealed class PlottedSweep
 {
+    public const string HollowLegend = " Hollow: cases skipped.";
+
     private const int MaxDrawn = 500;
     private const int MaxTooltipMetrics = 6;
 
@@ -31,7 +36,7 @@ internal sealed class PlottedSweep
         All = [.. summary.Configurations.Where(configuration => configuration.Error is null)];
         Limits = [.. summary.TightestFirst.Select(i => new PlottedMetric(summary.Limits[i], c => c.Limits[i]))];
         var objectives = summary.Objectives.Select((metric, i) => new PlottedMetric(metric, c => c.Objectives[i]));
-        Metrics = [.. Limits.Concat(objectives).DistinctBy(plotted => plotted.Metric.Label)];
+        Metrics = [.. Limits, .. objectives.ExceptBy(summary.Limits.Select(m => m.Label), m => m.Metric.Label)];
 
         var today = summary.Today?.Configuration ?? reported;
         var varied = Enumerable.Range(0, summary.Parameters.Count).Where(axis => GetLine(reported, axis).Count > 1);

@@ -12,7 +12,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     private const int MaxLabelledPoints = 8;
 
     /// <summary>The relative change below which a measure counts as unaffected by a parameter (assumed).</summary>
-    private const double MinChange = 0.05;
+    private const double MinChange = 0.02;
 
     /// <summary>Creates at most two charts, each for another pair of goals. Limits that bind come first.</summary>
     public IEnumerable<Chart> Create()
@@ -40,11 +40,11 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         return x * y < 0 && Math.Min(Math.Abs(x), Math.Abs(y)) >= MinChange;
     }
 
-    private static (int Binding, int Limited) GetRank(TradeOff pair)
+    private static (bool HasTwoGoals, int Binding, int Limited) GetRank(TradeOff pair)
     {
         PlottedMetric[] both = [pair.X, pair.Y];
         bool Binds(PlottedMetric plotted) => pair.Points.Exists(c => plotted.Read(c).Mark == Verdict.Fail);
-        return (both.Count(Binds), both.Count(plotted => plotted.Metric.Limit is not null));
+        return (pair.HasTwoGoals, both.Count(Binds), both.Count(plotted => plotted.Metric.Limit is not null));
     }
 
     private IEnumerable<TradeOff> FindTradeOffs(int? axis)
@@ -52,7 +52,8 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         var points = axis is { } along ? sweep.GetLine(sweep.Reported, along) : sweep.GetSample();
         var metrics = sweep.Metrics.Take(MaxMetrics).OrderBy(m => m.Metric.Goal ?? MeasureGoal.CapitalEfficiency);
         var pairs = metrics.SelectMany((y, i) => metrics.Skip(i + 1).Select(x => new TradeOff(x, y, axis, points)));
-        return pairs.Where(pair => axis is null ? points.Count > 2 : IsOpposed(pair));
+        return pairs.Where(pair => pair.HasTwoGoals || pair.HasTwoObjectives)
+            .Where(pair => axis is null ? points.Count > 2 : IsOpposed(pair));
     }
 
     private Chart CreateChart(TradeOff pair, int index)
@@ -61,7 +62,11 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         var caption = $"{sweep.DescribeSample(pair.Points.Count)}.";
         if (pair.Axis is { } axis)
         {
-            lines.AddRange(sweep.Compared.Except(pair.Points).Select(other => sweep.GetLine(other, axis)));
+            if (index == 0 && sweep.Summary.Today is { } today && !pair.Points.Contains(today.Configuration))
+            {
+                lines.Add(sweep.GetLine(today.Configuration, axis));
+            }
+
             caption = $"By {SettingLabels.ToLowerCase(sweep.Summary.Parameters[axis].Label)}.";
         }
 
@@ -69,10 +74,9 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         ChartSeries[] series = [.. lines.Select(line => CreateSeries(pair, line))];
         var plot = new CartesianPlot(pair.X.CreateAxis(shown), pair.Y.CreateAxis(shown), series);
         caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " Green: within limits.";
-        caption += shown.Exists(c => c.Status == RunStatus.Fail) ? " ✗ fails." : "";
-        var title = pair.Y.Metric.Goal is { } first && pair.X.Metric.Goal is { } second && first != second
-            ? $"{ReadingText.GetLabel(first)} against {ReadingText.GetLabel(second).ToLowerInvariant()}"
-            : "The trade-off";
+        caption += series.Any(line => line.Points.Any(point => point.IsHollow == true)) ? PlottedSweep.HollowLegend : "";
+        var second = ReadingText.GetLabel(pair.X.Metric.Goal).ToLowerInvariant();
+        var title = pair.HasTwoGoals ? $"{ReadingText.GetLabel(pair.Y.Metric.Goal)} against {second}" : "The trade-off";
         return new Chart($"trade-off-{index + 1}", title, caption, [plot]);
     }
 
@@ -107,5 +111,10 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         };
     }
 
-    private sealed record TradeOff(PlottedMetric X, PlottedMetric Y, int? Axis, List<ConfigurationSummary> Points);
+    private sealed record TradeOff(PlottedMetric X, PlottedMetric Y, int? Axis, List<ConfigurationSummary> Points)
+    {
+        public bool HasTwoGoals => X.Metric.Goal is { } first && Y.Metric.Goal is { } second && first != second;
+
+        public bool HasTwoObjectives => X.IsOptimised && Y.IsOptimised;
+    }
 }

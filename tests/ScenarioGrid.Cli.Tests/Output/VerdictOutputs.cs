@@ -39,13 +39,18 @@ internal static class VerdictOutputs
 
     private static void AssertHtml(string html, Dictionary<long, string> words)
     {
-        const string Row = """(?s)<tr data-cell="(\d+)"(?:(?!</tr>).)*?"badge (?:pass|fail|undecided)">. ([^<]*)""";
-        var rows = Regex.Matches(WebUtility.HtmlDecode(html), Row);
-        var badges = rows.Select(row => (ParseNumber(row.Groups[1].Value), row.Groups[2].Value));
-        var expected = words.Where(pair => pair.Value.Length > 0)
-            .Select(pair => (pair.Key, Regex.Replace(pair.Value, @"^open \((.*)\)$", "$1")));
+        var page = WebUtility.HtmlDecode(html);
+        if (words.Count == 1)
+        {
+            var isPass = words.Values.Single().StartsWith("pass", StringComparison.Ordinal);
+            Assert.Equal(isPass, page.Contains("class=\"status pass\"", StringComparison.Ordinal));
+            return;
+        }
 
-        Assert.Equal(expected, badges.Distinct().Order());
+        var table = Regex.Match(page, "(?s)id=\"memo-configurations\".*?</table>").Value;
+        var rows = Regex.Matches(table, @"(?s)<tr><td><span>(\d+).*?>([^<]*)</span></td></tr>");
+        var shown = rows.Select(row => (ParseNumber(row.Groups[1].Value), row.Groups[2].Value));
+        Assert.Equal(words.Where(pair => pair.Value.Length > 0).Select(pair => (pair.Key, pair.Value)), shown);
     }
 
     private static async Task AssertTerminalAsync(string run, Dictionary<long, string> words)

@@ -17,26 +17,13 @@ public class PresetReportTests
     private static readonly RunOutcome Outcome = SampleOutcome.WithPresets();
 
     [Fact]
-    public void Presets_do_not_affect_sensitivities_or_heat_maps()
+    public void Presets_do_not_affect_sensitivities()
     {
         var withoutPresets = new ReportData(SampleOutcome.TwoAxes());
         var withPresets = new ReportData(Outcome);
         Assert.All(withPresets.Frontier.Effects, e => Assert.True(e!.IsExact));
         Assert.Equal(
             ChartJson.Serialise(withoutPresets.Frontier.Effects), ChartJson.Serialise(withPresets.Frontier.Effects));
-
-        // The text before the second series holds the squares. The later series hold markers and labels.
-        static string Squares(ReportData data) =>
-            ChartJson.Serialise(HeatMapChart.Create(data)!.Patches["0|0"]).Split("{\"data\":[[")[0];
-        Assert.Equal(Squares(withoutPresets), Squares(withPresets));
-    }
-
-    [Fact]
-    public void The_heat_map_for_a_preset_is_centred_on_the_nearest_grid_cell()
-    {
-        var chart = HeatMapChart.Create(new ReportData(Recommend(BetweenPreset)))!;
-        Assert.Contains("nearest", chart.About, StringComparison.Ordinal);
-        Assert.Contains("preset known", ChartJson.Serialise(chart.Patches), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -61,15 +48,4 @@ public class PresetReportTests
         Assert.All(["preset known", "preset between", "current"], name =>
             Assert.Contains(name, text, StringComparison.Ordinal));
     }
-
-    private static RunOutcome Recommend(long cell) => Outcome with
-    {
-        Frontier = Outcome.Frontier with
-        {
-            Recommendation = Outcome.Frontier.Recommendation! with
-            {
-                Cell = Outcome.Frontier.Cells.First(c => c.Index == cell),
-            },
-        },
-    };
 }

@@ -3,6 +3,7 @@
   'use strict';
 
   const fontSize = 11.5;
+  const pointSize = 9;
   const fontFamily = getComputedStyle(document.body).fontFamily;
   const cross = 'path://M2 0L5 3L8 0L10 2L7 5L10 8L8 10L5 7L2 10L0 8L3 5L0 2Z';
   const symbols = { bad: cross, unsure: 'diamond' };
@@ -67,7 +68,7 @@
       type: { logarithmic: 'log', date: 'time' }[axis.scale] ?? 'value',
       scale: axis.scale === 'fitted',
       min: axis.min && place(axis.min),
-      max: end ?? (axis.max && place(axis.max)),
+      max: end ?? (axis.min === undefined ? undefined : place(axis.max)),
       splitNumber: 4,
       axisLine: { show: false, onZero: false },
       axisTick: { show: false },
@@ -91,7 +92,7 @@
   // --- Series on two axes ---
 
   function createPoints(series, x, y, colours) {
-    const size = series.points.length > 100 ? 5 : 9;
+    const size = series.points.length > 100 ? 5 : pointSize;
     const data = series.points.map(point => {
       const colour = colours[point.colour ?? series.colour];
       const outline = { color: colours.panel, borderColor: colour, borderWidth: point.colour === 'bad' ? 1 : 1.5 };
@@ -151,7 +152,7 @@
       { xAxis: x.place(range.from), itemStyle: { color: colours.line } }, { xAxis: x.place(range.to) },
     ]);
     if (plot.x.limit || plot.y.limit) {
-      const itemStyle = { color: colours['good-back'], borderColor: colours.good, borderWidth: 1, borderType: 'dashed' };
+      const itemStyle = { color: colours['good-back'], borderColor: colours.good, borderWidth: 0.5 };
       areas.unshift([
         { coord: [left ?? -Infinity, bottom ?? -Infinity], itemStyle }, { coord: [right ?? Infinity, top ?? Infinity] },
       ]);
@@ -161,7 +162,7 @@
       type: 'line',
       silent: true,
       symbol: 'none',
-      data: [[left ?? right ?? x.place(first?.x), bottom ?? top ?? y.place(first?.y)]],
+      data: [[left ?? right ?? x.place(first?.x), bottom ?? top ?? y.place(plot.y.max ?? first?.y)]],
       markArea: { silent: true, z: -1, data: areas },
       markLine: {
         silent: true,
@@ -169,8 +170,8 @@
         symbol: 'none',
         precision: 12,
         label: { show: false },
-        lineStyle: { color: colours.faint },
-        data: plot.marks.map(mark => ({ xAxis: x.place(mark.value) })),
+        data: plot.marks.map(mark =>
+          ({ xAxis: x.place(mark.value), lineStyle: { color: mark.isAlert ? colours.bad : colours.faint } })),
       },
     };
   }
@@ -194,6 +195,7 @@
       anchors: [locate(point)],
       colour: point.isProminent ? colours.ink : colours.muted,
       isBold: point.isProminent,
+      isOptional: !point.isProminent,
     });
     const ofSeries = series => ({
       text: series.name,
@@ -203,8 +205,9 @@
     });
     const ofMark = mark => ({
       text: mark.label,
-      anchors: [8, 24, area.height - 8].map(offset => [locate({ x: mark.value ?? mark.from, y: 1 })[0], area.y + offset]),
-      colour: colours.ink,
+      anchors: [11, 26, 42].map(offset => [locate({ x: mark.value ?? mark.from, y: 1 })[0], area.y + offset]),
+      colour: mark.isAlert ? colours.bad : colours.ink,
+      prefersAbove: mark.value !== undefined && !mark.isAlert,
     });
     return [
       ...points.filter(point => point.isProminent).map(ofPoint),
@@ -224,6 +227,7 @@
       const width = measureText(label.text, fontWeight);
       const offsets = [[10, -7], [7, -20], [-width / 2, -23], [-width - 10, -7], [-width - 5, -21], [7, 6],
         [-width / 2, 9], [-width - 5, 7]];
+      if (label.prefersAbove) offsets.unshift([-width / 2, -25], [-4, -25], [4 - width, -25]);
       const boxes = label.anchors.flatMap(([x, y]) =>
         offsets.map(([dx, dy]) => new echarts.graphic.BoundingRect(x + dx - 2, y + dy, width + 4, height)));
       const free = boxes.filter(box => area.contain(box.x, box.y) && area.contain(box.x + box.width, box.y + height)
@@ -231,7 +235,7 @@
       const costs = free.map(box => obstacles.filter(obstacle => obstacle.intersect(box))
         .reduce((sum, obstacle) => sum + obstacle.width, 0));
       const best = free[costs.indexOf(Math.min(...costs))];
-      if (!best || (!label.isBold && label.anchors.length === 1 && Math.min(...costs) >= 8)) return [];
+      if (!best || (label.isOptional && Math.min(...costs) >= pointSize)) return [];
       taken.push(best);
       const style = { fill: label.colour, fontWeight, stroke: colours.panel, lineWidth: 2.5 };
       return createText(label.text, best.x + 2, best.y, style);
@@ -243,7 +247,7 @@
     const square = ([x, y], size) => new echarts.graphic.BoundingRect(x - size / 2, y - size / 2, size, size);
     return plot.series.filter(series => /points/i.test(series.style)).flatMap(series => {
       const places = series.points.map(locate);
-      const squares = places.map(place => square(place, 8));
+      const squares = places.map(place => square(place, pointSize));
       for (let i = 1; i < places.length && series.style === 'connectedPoints'; i++) {
         const length = echarts.vector.dist(places[i - 1], places[i]);
         for (let along = 0; along < length; along += 6) {
@@ -266,11 +270,11 @@
     }
     const names = plot.series.filter(series => series.isLabelled && series.colour !== 'faint')
       .map(series => measureText(series.name, 600) + 16);
-    const right = Math.max(16, ...names.filter(nameWidth => nameWidth < width / 3));
+    const right = Math.max(16, ...names.filter(nameWidth => width - nameWidth > 360));
     const bottom = (plot.hasLegend ? 24 : 0) + (plot.x.name ? 18 : 0);
     const textStyle = { color: colours.muted, fontSize };
     view.setOption({
-      grid: { left: 2, right, top: top + 30, bottom: bottom + 2, outerBoundsMode: 'same' },
+      grid: { left: 2, right, top: top + 33, bottom: bottom + 2, outerBoundsMode: 'same' },
       legend: { show: plot.hasLegend, type: 'scroll', bottom: 0, itemHeight: 9, textStyle, pageTextStyle: textStyle },
       tooltip: points.some(point => point.tooltip)
         ? {}
@@ -281,11 +285,12 @@
         createBackground(plot, x, y, colours),
         ...plot.series.map(series => createIntervals(series, x, y, colours)),
         ...plot.series.filter(series => series.style !== 'band').map(series => createPoints(series, x, y, colours)),
+        { ...createPoints({ style: 'points', points: points.filter(point => point.isProminent) }, x, y, colours), z: 5 },
       ],
     });
 
     const grid = view.getModel().getComponent('grid').coordinateSystem.getRect();
-    const area = new echarts.graphic.BoundingRect(grid.x, grid.y - 12, width - grid.x, grid.height + 19);
+    const area = new echarts.graphic.BoundingRect(grid.x, grid.y - 15, width - grid.x, grid.height + 22);
     const locate = point => view.convertToPixel('grid', [x.place(point.x), y.place(point.y)]);
     const title = { fill: colours.muted, width: width - 4, overflow: 'truncate' };
     view.setOption({

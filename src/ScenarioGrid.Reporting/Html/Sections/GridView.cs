@@ -20,14 +20,15 @@ public sealed record GridView(
     /// <summary>Tabulates the configurations around the reported one. It needs two swept parameters.</summary>
     internal static GridView? FromConfigurations(PlottedSweep sweep)
     {
-        if (sweep is not { Axes: [var down, var across, ..], Metrics: [var first, ..] })
+        if (sweep is not { Axes: [var down, var across, ..], Metrics.Count: > 0 })
         {
             return null;
         }
 
         var summary = sweep.Summary;
         var goal = summary.Objectives.FirstOrDefault(objective => objective.IsHigherBetter is not null);
-        var shown = sweep.Metrics.FirstOrDefault(plotted => plotted.Metric.Label == goal?.Label) ?? first;
+        bool Decides(PlottedMetric plotted) => sweep.Compared.Any(c => plotted.Read(c).Mark == Verdict.Fail);
+        var shown = sweep.Metrics.OrderByDescending(m => (m.Metric.Label == goal?.Label, Decides(m))).First();
         var columns = sweep.GetNeighbours(across, MaxColumns);
         Row CreateRow(ConfigurationSummary through)
         {
@@ -38,7 +39,7 @@ public sealed record GridView(
 
         Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
-        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 0 ? ". ✗ names the breached limit." : ".");
+        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". ✗ names the breached limit." : ".");
         return new GridView(shown.Metric.Label, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,
@@ -79,7 +80,8 @@ public sealed record GridView(
         var remark = configuration.BindingLimit switch
         {
             null => "",
-            { } limit when verdict == Verdict.Fail => sweep.GetShortName(sweep.Summary.Limits[limit]),
+            { } limit when verdict == Verdict.Fail && sweep.Limits.Count > 1 =>
+                sweep.GetShortName(sweep.Summary.Limits[limit]),
             _ => ReadingText.Describe(configuration.Reason),
         };
         var figure = ReadingText.FormatValue(shown.Metric, shown.Read(configuration) with { Mark = null });

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Components;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
@@ -13,10 +14,11 @@ public sealed class SummaryView
     internal const int MaxStresses = 5;
 
     private const int MaxObjectives = 2;
-    private const int MaxHeadlineLength = 95;
+    private const int MaxLimitsBesideThreePictures = 4;
+    private const int MaxHeadlineLength = 108;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
-    private const int FindingsLength = 300;
+    private const int FindingsLength = 230;
 
     /// <summary>The number of losing instances from which their picture precedes the configurations.</summary>
     private const int WideSpread = 3;
@@ -24,12 +26,18 @@ public sealed class SummaryView
     internal SummaryView(ReportData data, SummaryScreen screen, PlottedSweep? sweep)
     {
         Screen = screen;
-        Rows = [.. screen.Rows.Take(screen.Summary.Limits.Count + MaxObjectives)];
+
+        // Another statistic of a limited measure would be a second figure for the same loss.
+        var limits = screen.Summary.Limits;
+        bool IsRepeated(Metric metric) =>
+            metric.IsHigherBetter is null && limits.Any(limit => limit.ShortLabel == metric.ShortLabel);
+        Rows = [.. screen.Rows.Where(row => !IsRepeated(row.Metric)).Take(limits.Count + MaxObjectives)];
         if (sweep is not null)
         {
             // A stress map needs half of the width.
             var pictures = ListPictures(data, sweep).OfType<RenderFragment>().ToList();
-            var count = IsSingle(sweep) && data.Outcome.Map is not null ? 2 : 3;
+            var hasMap = IsSingle(sweep) && data.Outcome.Map is not null;
+            var count = hasMap || limits.Count > MaxLimitsBesideThreePictures ? 2 : 3;
             Pictures = [.. pictures.Take(count)];
             FurtherPictures = [.. pictures.Skip(count)];
         }
@@ -90,10 +98,9 @@ public sealed class SummaryView
     /// <summary>Returns the pictures, most important first. Those that do not apply are null.</summary>
     private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep)
     {
-        var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show);
-        var limits = Show(sweep is { Axes: [var axis, ..], Metrics.Count: > 0 }
-            ? new ParameterChart(sweep, axis).Create()
-            : null);
+        var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show).ToList();
+        var byParameter = sweep is { Axes: [var axis, ..], Metrics.Count: > 0 } ? new ParameterChart(sweep, axis) : null;
+        var limits = Show(byParameter?.Create());
         var grid = Show(GridView.FromConfigurations(sweep));
         var spread = Show(SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings)));
         var stresses = data.Outcome.Map is { } map
@@ -106,6 +113,11 @@ public sealed class SummaryView
         }
 
         var charts = tradeOffs.Append(limits).ToList();
+        if (tradeOffs.Count == 0 && sweep.Metrics.Skip(1).FirstOrDefault(m => m.Metric.Limit is null) is { } objective)
+        {
+            charts.Add(Show(byParameter?.Create(objective)));
+        }
+
         var isWide = sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count() >= WideSpread;
         RenderFragment?[] overviews = isWide ? [spread, grid] : [grid, spread];
         return [.. charts.Take(2), .. overviews, stresses, .. charts.Skip(2)];

@@ -47,7 +47,7 @@ public sealed class ExposureCommandTests : IDisposable
 
         Assert.Matches("\nETH +15k +15k +15k +15k +0 +0 +0 +0\n", ended.Expect(ExitCode.Ok).Out);
         var page = await File.ReadAllTextAsync(_folder["e.html"]);
-        Assert.Equal(4, page.AsSpan().Count("<figure data-chart="));
+        Assert.Equal(4, page.AsSpan().Count("<chart-figure "));
         Assert.Contains("&lt;b&gt;", page, StringComparison.Ordinal);
     }
 

@@ -34,8 +34,8 @@ public sealed class ConditionalRunTests : IDisposable
         Assert.Equal("conditional", (string?)report["status"]);
         Assert.Equal(report["assumptions"]!.ToJsonString(), remoteReport["assumptions"]!.ToJsonString());
         Assert.Equal(report["findings"]!.ToJsonString(), remoteReport["findings"]!.ToJsonString());
-        var chart = await File.ReadAllTextAsync(_folder["local/chart.svg"]);
-        Assert.DoesNotContain(">pass<", chart, StringComparison.Ordinal);
+        var page = await File.ReadAllTextAsync(_folder["local/report.html"]);
+        Assert.DoesNotContain("class=\"status pass\"", page, StringComparison.Ordinal);
         using var stored = await RunFolder.OpenAsync(_folder["remote"], BuiltInComponents.Catalog);
         Assert.Equivalent(library.Assessment, StoredRun.Analyse(stored).Assessment, strict: true);
     }

@@ -2,9 +2,8 @@ using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Reporting.Html;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Analysis.Attribution;
@@ -37,9 +36,9 @@ public class ServiceCurveTests
         var runner = new LocalCaseRunner(outcome.Campaign, new ParallelOptions());
         var service = DiagnosticReruns.Run(outcome.Campaign, outcome.Frontier, runner).Service!;
         Assert.StartsWith("On the median path, service ", ServiceText.Describe(service), StringComparison.Ordinal);
-        var data = new ReportData(outcome with { Service = service });
-        var chart = FanChart.Create(data).Single(c => c.Id == "fan-service");
-        Assert.Equal(ServiceText.Describe(service), chart.About);
+        var page = HtmlReportTests.Page(outcome with { Service = service });
+        string[] parts = ["data-chart=\"service\"", "Lowest service level", "Recovery time"];
+        Assert.All(parts, part => Assert.Contains(part, page, StringComparison.Ordinal));
         Assert.All(service.Series.Quantiles.SelectMany(q => q), level => Assert.InRange(level, 0, 1));
     }
 }

@@ -90,8 +90,9 @@ public class SobolIndicesTests
         Assert.All(effect.Axes, a => Assert.Equal((a.Share, a.TotalShare, 10),
             (a.Indices!.Value.First.Value, a.Indices.Value.Total.Value, a.Indices.Value.Total.Paths)));
         Assert.True(effect.Axes[0].Share > effect.Axes[1].TotalShare);
-        var chart = EffectCharts.Create(new ReportData(outcome)).Single(c => c.Id == "shares");
-        Assert.Equal(["setting", "first order (%)", "from", "to", "total (%)", "from", "to"], chart.Head);
+        var plot = Assert.IsType<CartesianPlot>(SensitivityChart.Create(new ReportData(outcome))!.Plots[0]);
+        Assert.Equal(2, plot.Series.Count);
+        Assert.All(plot.Series.SelectMany(series => series.Points), point => Assert.True(point.Low <= point.High));
     }
 
     private static Estimate[] Estimates(IReadOnlyList<double> values)

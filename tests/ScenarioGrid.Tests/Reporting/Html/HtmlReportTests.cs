@@ -5,8 +5,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Html.MemoParts;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Html;
@@ -29,29 +28,38 @@ public partial class HtmlReportTests
     }
 
     [Fact]
-    public void The_memo_comes_first_and_every_other_section_is_folded()
+    public void The_summary_comes_first_and_every_other_section_is_folded()
     {
-        var outcome = SampleOutcome.WithPresets();
-        var memo = DecisionMemo.Create(new ReportData(outcome));
-        var sections = Parsed(Page(outcome)).Descendants("section")
-            .ToLookup(section => (string?)section.Parent!.Attribute("id") == "appendix");
-        string[] expected =
-        [
-            "verdict", "chart", .. memo.BlocksBeforeChart.Select(MemoView.GetId),
-            .. memo.BlocksAfterChart.Select(MemoView.GetId),
-        ];
-        Assert.Equal(expected, sections[false].Select(section => (string?)section.Attribute("id")));
-        Assert.False(sections.First().Key);
-        Assert.NotEmpty(sections[true]);
-        Assert.All(sections[true], section => Assert.Null(section.Element("details")!.Attribute("open")));
+        string[] known = ["summary", "configurations", "exposure", "over-time", "checks", "inputs", "reproduce"];
+
+        var sections = Parsed(Page(SampleOutcome.WithPresets())).Descendants("main").Elements("section").ToList();
+
+        var ids = sections.ConvertAll(section => section.Attribute("id")!.Value);
+        Assert.Equal(known.Where(id => id != "exposure" || ids.Contains(id)), ids);
+        Assert.All(sections.Skip(1), section => Assert.Null(section.Element("details")!.Attribute("open")));
     }
 
-    [Fact]
-    public void The_page_contains_the_chart_file()
+    [Theory]
+    [MemberData(nameof(Outcomes))]
+    public void The_page_contains_every_finding(string name)
     {
-        var outcome = SampleOutcome.WithPresets();
-        var svg = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find("svg"), outcome));
-        Assert.Contains(svg.TrimEnd(), Page(outcome), StringComparison.Ordinal);
+        var outcome = Samples.All[name]();
+
+        var text = Parsed(Page(outcome)).Root!.Value;
+
+        var findings = RunSummary.Create(new ReportData(outcome)).Findings;
+        Assert.All(findings, finding => Assert.Contains(finding.ToString(), text, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("two-axes", false)]
+    [InlineData("four-axes", true)]
+    public void Parallel_coordinates_and_sensitivity_need_three_parameters(string outcome, bool areShown)
+    {
+        var charts = Parsed(Page(Samples.All[outcome]())).Descendants().Attributes("data-chart").Select(id => id.Value);
+
+        Assert.Equal(areShown, charts.Contains("parallel"));
+        Assert.Equal(areShown, charts.Contains("sensitivity"));
     }
 
     [Fact]
@@ -59,7 +67,7 @@ public partial class HtmlReportTests
     {
         var tables = Parsed(Page(SampleOutcome.TwoAxes())).Descendants("table")
             .Where(table => table.Descendants("th").Take(3).Select(th => th.Value).SequenceEqual(
-                ["parameter", "value", "origin"]));
+                ["Parameter", "Value", "Origin"]));
         var rows = tables.SelectMany(table => table.Element("tbody")!.Elements())
             .ToLookup(row => row.Elements().First().Value, row => row.Elements().ElementAt(2).Value);
         Assert.Equal(["your file"], rows["window"]);
@@ -98,14 +106,14 @@ public partial class HtmlReportTests
     {
         var page = Page(SampleOutcome.Hostile(name));
 
-        // The page has exactly three script elements: the data, the chart library and report.js.
-        Assert.Equal(3, ScriptBody().Count(page));
+        // The only scripts are the data of each chart, the chart library and report.js.
+        Assert.Equal(2 + Parsed(page).Descendants("chart-figure").Count(), ScriptBody().Count(page));
         Assert.DoesNotContain("<img", ScriptBody().Replace(page, ""), StringComparison.Ordinal);
         Assert.DoesNotMatch(InlineEventHandler(), ScriptBody().Replace(page, ""));
         Assert.DoesNotContain('\u202e', page);
         var body = Parsed(page);
         var shown = new string([.. name.Select(c => c is '\u202e' or '\u0001' ? '\ufffd' : c)]);
-        Assert.Equal(shown, body.Descendants("h1").Single().Value);
+        Assert.Equal(shown, body.Descendants("nav").Descendants("b").Single().Value);
     }
 
     [Theory]
@@ -144,19 +152,9 @@ public partial class HtmlReportTests
     public void A_large_run_is_sampled_and_the_report_notes_it()
     {
         var page = Page(SampleOutcome.Large());
-        Assert.Matches("Drawn: [0-9]+ of [0-9]+ frontier cells and [0-9]+ of [0-9]+ dominated cells", page);
-        Assert.Contains("4,400 configurations are not shown.", page, StringComparison.Ordinal);
-        Assert.Contains("Above 5,000 configurations, the probability", page, StringComparison.Ordinal);
-        Assert.InRange(page.Length, 1_200_000, 6_000_000);
+        Assert.Contains("20 of 6,400 configurations", page, StringComparison.Ordinal);
+        Assert.InRange(page.Length, 1_000_000, 2_000_000);
     }
-
-    [Theory]
-    [InlineData("two-axes", "exact variance decomposition over the full grid")]
-    [InlineData("failing", "effects are estimated from the levels of the grid")]
-    [InlineData("sampled", "effects are estimated from bins")]
-    [InlineData("sampled-without-objectives", "The response chart of a sampled design needs objectives")]
-    public void The_report_explains_the_limitations_of_the_sampling_design(string outcome, string sentence) =>
-        Assert.Contains(sentence, Page(Samples.All[outcome]()), StringComparison.Ordinal);
 
     /// <summary>Parses the page as XML, without the document type and the content of scripts and styles.</summary>
     internal static XDocument Parsed(string page)
