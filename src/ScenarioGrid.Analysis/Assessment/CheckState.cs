@@ -27,7 +27,8 @@ public sealed record CheckState(PassCheck Check, CaseOutcome Outcome)
             PassCheck.Peak => campaign.Limits.Any(limit => WorstValues.FindTermsWithPeaks(campaign, limit).Any()),
             PassCheck.Routes => hasRoutes,
             PassCheck.Assumptions => cell.Assumptions is not { Inputs: 0 },
-            PassCheck.Confirmation => ports.Count > 0 && ConfirmationCheck.Applies(campaign, run.Grid.Count, cell.Index),
+            PassCheck.Confirmation =>
+                ports.Count > 0 && ConfirmationCheck.Applies(campaign, run.Grid.Count, cell.Index),
             PassCheck.TimeStep => ports.Count > 0 && run.Assessment.TimeStep is not { Cases: [] },
             _ => false,
         };

@@ -154,10 +154,6 @@ public sealed record EvaluatedCell(
             ? reason with { Cell = Index }
             : null;
 
-    /// <summary>Returns the outcome with which a check withholds the pass of a stress case, or null.</summary>
-    public CaseOutcome? FindObjection(string stressCase) =>
-        Objections.FirstOrDefault(result => result.Case.StressCase == stressCase && result.Reason is not null)?.Outcome;
-
     private bool HasObjection(CaseOutcome outcome) => Objections.Any(result => result.Outcome == outcome);
 }
 

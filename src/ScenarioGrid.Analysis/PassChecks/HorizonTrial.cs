@@ -83,7 +83,8 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         {
             var stated = Case.Criteria[Campaign.Objectives.Count + limit].Value;
             var shift = change.Value - change.ValueBefore;
-            var isMaterial = change.UsedHeadroom > MinShareOfLimit && Math.Abs(shift) > MaterialShare * Math.Abs(stated);
+            var isMaterial =
+                change.UsedHeadroom > MinShareOfLimit && Math.Abs(shift) > MaterialShare * Math.Abs(stated);
             if (isMaterial)
             {
                 yield return new LaterValue(limit, Paths < Case.Request.Paths ? stated + shift : change.Value);

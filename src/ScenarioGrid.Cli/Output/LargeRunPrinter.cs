@@ -48,8 +48,8 @@ internal static class LargeRunPrinter
         }
 
         terminal.WriteMessage(string.Create(CultureInfo.InvariantCulture,
-            $"runs with more than {RunFolder.MaxCellsInMemory:N0} configurations, or whose results do not fit in memory, ")
-            + "have no frontier, recommendation or report; "
+            $"runs with more than {RunFolder.MaxCellsInMemory:N0} configurations, or whose results do not fit ")
+            + "in memory, have no frontier, recommendation or report; "
             + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
     }
 

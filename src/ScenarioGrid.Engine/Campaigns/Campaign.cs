@@ -185,7 +185,8 @@ public sealed record Campaign
     /// <summary>Likely mistakes that do not prevent a run, ordered by their location in the file.</summary>
     public IReadOnlyList<Diagnostic> Warnings { get; init; } = [];
 
-    /// <summary>Returns the goal of a measure, or null. A sum has that of its first term, unless it is a cost.</summary>
+    /// <summary>Returns the goal of a measure, or null. A sum has that of its first term, unless it is a cost.
+    /// </summary>
     public MeasureGoal? GetGoal(int measure) => Measures[measure] switch
     {
         var spec when Goals.TryGetValue(spec.BaseName, out var stated) => stated,

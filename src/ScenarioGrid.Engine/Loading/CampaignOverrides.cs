@@ -324,7 +324,8 @@ public static class CampaignOverrides
         var maxDepth = parts[0] switch
         {
             "change" when parts is [_, _, _, .., "step"] => parts.Length - 1,
-            "sweep" or "uncertainties" or "current" or "change" or "labels" or GoalBinder.Key or AssumptionBinder.Key => 1,
+            "sweep" or "uncertainties" or "current" or "change" or "labels" or GoalBinder.Key
+                or AssumptionBinder.Key => 1,
             "presets" => 2,
             _ => parts.Length,
         };

@@ -69,7 +69,8 @@ internal static class StoredMeasures
         return CampaignMeasures.Keep(campaign, used);
     }
 
-    /// <summary>Returns true if the verdict, a check or the report may read a measure that no criterion names.</summary>
+    /// <summary>Returns true if the verdict, a check or the report may read a measure that no criterion names.
+    /// </summary>
     private static bool IsNeeded(Campaign campaign, MeasureSpec measure)
     {
         var kind = campaign.Instances[measure.Instance].Kind;

@@ -84,7 +84,8 @@ internal static class RunSummaries
         var measure = $"{campaign.Measures[limit.Measure].Name}.{limit.Statistic}";
         var symbol = unit.IsCompatibleWith(Fraction.Info) ? "fraction" : unit.Symbol;
         var text = MonitorRules.Shorten(limit.Text, MaxTextLength);
-        var reading = new LimitReading(text, measure, limit.Symbol, limit.Limit, symbol, worst.Mark ?? Verdict.Undecided)
+        var reading =
+            new LimitReading(text, measure, limit.Symbol, limit.Limit, symbol, worst.Mark ?? Verdict.Undecided)
         {
             Label = MeasureLabels.Get(campaign, limit.Measure, limit.Statistic),
             Case = isStated ? null : MonitorRules.Shorten(ReadingText.NameCase(worst), MaxTextLength),

@@ -18,7 +18,8 @@ internal sealed class JsonReport : ReportFormat
     public override string FileName => "report.json";
 
     public override void Write(ReportData data, Stream to) =>
-        JsonSerializer.Serialize(to, RunSummary.Create(data) with { Evidence = ListEvidence(data) }, SummaryJson.Options);
+        JsonSerializer.Serialize(
+            to, RunSummary.Create(data) with { Evidence = ListEvidence(data) }, SummaryJson.Options);
 
     private static Dictionary<string, object?> ListEvidence(ReportData data) => new()
     {

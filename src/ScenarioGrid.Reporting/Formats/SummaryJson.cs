@@ -21,7 +21,8 @@ internal static class SummaryJson
     /// <summary>Exports the JSON Schema from the types.</summary>
     public static string CreateSchema()
     {
-        var exporter = new JsonSchemaExporterOptions { TreatNullObliviousAsNonNullable = true, TransformSchemaNode = Adjust };
+        var exporter =
+            new JsonSchemaExporterOptions { TreatNullObliviousAsNonNullable = true, TransformSchemaNode = Adjust };
         var schema = Options.GetJsonSchemaAsNode(typeof(RunSummary), exporter).AsObject();
         schema.Insert(0, "$schema", "https://json-schema.org/draft/2020-12/schema");
         schema.Insert(1, "title", "ScenarioGrid report.json");

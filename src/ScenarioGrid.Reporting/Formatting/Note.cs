@@ -11,13 +11,6 @@ public sealed record Note(string Text, string Advice = "")
     [return: NotNullIfNotNull(nameof(text))]
     public static implicit operator Note?(string? text) => text is null ? null : new Note(text);
 
-    /// <summary>Creates a note that is only advice.</summary>
-    public static Note FromAdvice(string advice) => new("", advice);
-
-    /// <summary>Combines several notes, so that a layout keeps them together.</summary>
-    public static Note Join(IReadOnlyList<Note> notes) =>
-        new(JoinSentences(notes.Select(note => note.Text)), JoinSentences(notes.Select(note => note.Advice)));
-
     /// <summary>Returns the statement followed by the advice.</summary>
     public override string ToString() => JoinSentences([Text, Advice]);
 

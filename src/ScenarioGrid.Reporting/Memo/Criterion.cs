@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -14,7 +13,6 @@ internal sealed class Criterion
     private const int RecoveredDigits = 13;
 
     private readonly double[] _limitValues;
-    private readonly bool _isApproximate;
     private readonly bool _isTailMean;
 
     private Criterion(Campaign campaign, int measure, string statistic, int position)
@@ -32,7 +30,6 @@ internal sealed class Criterion
         Label = IsExact ? Prose.Capitalise(noun) : $"{Prose.Capitalise(noun)}, {statisticLabel}";
         _limitValues = Figures.GetLimits(campaign, measure, statistic);
         _isTailMean = StatisticCatalog.Get(statistic).LimitTest == LimitTest.UnobservedLoss;
-        _isApproximate = _isTailMean && !CaseExposure.IsExposed(campaign, measure, sign: 1);
     }
 
     /// <summary>The index of the measure in the campaign.</summary>
@@ -61,12 +58,6 @@ internal sealed class Criterion
     /// <summary>True if higher values are better.</summary>
     public bool IsHigherBetter { get; private init; }
 
-    /// <summary>False for a result that is only reported, of which no value is known to be the worst.</summary>
-    public bool HasDirection { get; private init; } = true;
-
-    /// <summary>True for a limit, and for an objective whose statistic also has a limit.</summary>
-    public bool IsLimited => _limitValues.Length > 0;
-
     /// <summary>The limit with its sign, such as "&lt; 8M USD". It is empty for an objective.</summary>
     public string LimitText => Limit is null ? "" : $"{Limit.Symbol} {Figures.FormatExact(Limit.Limit, Unit)}";
 
@@ -83,7 +74,6 @@ internal sealed class Criterion
         new Criterion(campaign, objective.Measure, objective.Statistic, index)
         {
             IsHigherBetter = objective.Maximise,
-            HasDirection = !objective.IsReportOnly || campaign.Measures[objective.Measure].Port.IsLoss,
         })];
 
     /// <summary>Returns the limits of a campaign.</summary>
@@ -117,33 +107,6 @@ internal sealed class Criterion
     public string FormatSampled(double value) =>
         IsSampled(value) ? Figures.FormatSampled(value, Unit, _limitValues) : Format(value);
 
-    /// <summary>Formats a confidence bound with two digits, rounded outwards.</summary>
-    public string FormatBound(double value, bool isUpper) =>
-        IsSampled(value) ? Figures.FormatBound(value, Unit, isUpper, _limitValues) : Format(value);
-
-    /// <summary>Formats an interval whose ends are rounded outwards, or else the estimate.</summary>
-    public string FormatRange(Estimate estimate)
-    {
-        var low = FormatBound(estimate.Low, isUpper: false);
-        var high = FormatBound(estimate.High, isUpper: true);
-        return (estimate.Low, estimate.High) switch
-        {
-            _ when !estimate.HasData || estimate.Low == estimate.High => FormatSampled(estimate),
-            (double.NegativeInfinity or 0, double.PositiveInfinity) => $"about {FormatSampled(estimate)}",
-            (double.NegativeInfinity, _) => $"at most {high}",
-            (_, double.PositiveInfinity) => $"at least {low}",
-            _ => Figures.Join(low, "to", high),
-        };
-    }
-
-    /// <summary>Formats a confidence interval without rounding its ends across a limit.</summary>
-    public string FormatInterval(Estimate estimate) => Figures.FormatInterval(estimate, Unit, _limitValues)
-        + (_isApproximate && estimate.StandardError > 0 && double.IsFinite(estimate.High) ? " (approx.)" : "");
-
-    /// <summary>Formats an estimate, and marks an objective that rests on too few paths for an interval.</summary>
-    public string FormatEstimate(Estimate estimate) =>
-        IsRough(estimate) ? $"{FormatSampled(estimate)} (few paths)" : Format(estimate.Value);
-
     /// <summary>Returns true for a mean or an expected shortfall that a few paths determine.</summary>
     public bool IsRough(Estimate estimate) =>
         _isTailMean && estimate is { HasData: true, HasInterval: false, StandardError: > 0, Value: not 0 }
@@ -166,15 +129,6 @@ internal sealed class Criterion
         var value = limit + (IsHigherBetter ? headroom : -headroom);
         return verdict.HasData ? QuantityFormat.Rounded(value, RecoveredDigits) : double.NaN;
     }
-
-    /// <summary>Returns the stress case with the worst estimate, or null if none has data.</summary>
-    public StressCaseResult? FindWorstCase(EvaluatedCell cell) => cell.StressCases
-        .Where(result => !double.IsNaN(GetValue(result)))
-        .MinBy(result => (!IsComparable(result), IsHigherBetter ? GetValue(result) : -GetValue(result)));
-
-    /// <summary>Returns false for a case that is judged by medians, unless it keeps this limit from passing.</summary>
-    public bool IsComparable(StressCaseResult result) =>
-        !result.UsesMedians || (Limit is not null && result.Limits[Position].Verdict != Verdict.Pass);
 
     private bool IsSampled(double value) => !IsExact && double.IsFinite(value) && !BookFigures.IsAssetUnit(Unit);
 }

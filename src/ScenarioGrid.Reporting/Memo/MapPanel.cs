@@ -91,9 +91,6 @@ public sealed class MapPanel
     public MemoTable Table =>
         new([new MemoColumn(RowTitle), .. Columns.Select(level => new MemoColumn(level, IsNumeric: true))], Rows);
 
-    /// <summary>True if the tested square does not meet a limit on an exact figure.</summary>
-    private bool BreachesExactLimit => _breachedExact.Length > 0;
-
     private bool IsInDollars => _limit.Unit == Usd.Info || _limit.Unit == UsdPerToken.Info;
 
     private int RowCount => _map.Rows?.Levels.Length ?? 1;

@@ -40,9 +40,6 @@ internal sealed class MemoContext
 
     public IReadOnlyList<Criterion> Limits { get; }
 
-    /// <summary>The objective that decides, or null if there is none.</summary>
-    public Criterion? Primary => Data.Recommendation?.PrimaryObjective is { } index ? Objectives[index] : null;
-
     /// <summary>The current configuration, or null if the campaign names none or it has no result.</summary>
     public EvaluatedCell? Current { get; }
 
@@ -103,25 +100,9 @@ internal sealed class MemoContext
     public static IEnumerable<int> GetDifferences(EvaluatedCell cell, EvaluatedCell other) =>
         Enumerable.Range(0, cell.Settings.Length).Where(axis => cell.Settings[axis] != other.Settings[axis]);
 
-    /// <summary>Lists the settings in which a configuration differs from another.</summary>
-    public string DescribeDifferences(EvaluatedCell cell, EvaluatedCell from)
-    {
-        var settings = GetDifferences(cell, from).Select((axis, position) =>
-            $"{(position == 0 ? GetLabel(axis) : NameParameter(axis))} {FormatSetting(axis, cell.Settings[axis])}");
-        return string.Join(", ", settings);
-    }
-
     /// <summary>Returns the base case estimate of an objective or limit.</summary>
     public Estimate GetEstimate(EvaluatedCell cell, Criterion criterion) =>
         Data.GetEstimate(cell.Index, criterion.Measure, criterion.Statistic) ?? Estimate.NoData;
-
-    /// <summary>Returns the results that count for the verdict of a configuration, the base case first.</summary>
-    public List<LimitResult> ListResults(EvaluatedCell cell) =>
-        LimitResult.List(Campaign, cell, Data.Results[cell.Index]);
-
-    /// <summary>Returns the worst result of one limit, or else of all, in any case of a configuration.</summary>
-    public LimitResult FindWorst(EvaluatedCell cell, Criterion? limit = null) => LimitResult.FindTightest(
-        Campaign, ListResults(cell).Where(result => limit is null || result.Limit == limit.Position))!;
 
     /// <summary>Returns the limit with the worst verdict and, among those, the least headroom.</summary>
     /// <remarks>A breach in dollars comes first, because it shows what is at stake.</remarks>
@@ -130,9 +111,6 @@ internal sealed class MemoContext
         .ThenByDescending(limit => limit.Unit == Usd.Info && verdicts[limit.Position].Verdict == Verdict.Fail)
         .ThenBy(limit => verdicts[limit.Position].Margin)
         .First();
-
-    /// <summary>Returns true for a limit on a figure that a verdict states in a sentence of its own.</summary>
-    public bool HasOwnSentence(Criterion limit) => Campaign.Measures[limit.Measure].Figure?.Caveat is not null;
 
     /// <summary>Describes the tightest limit, as in "Bad debt, VaR 99: 12.3M USD (limit &lt; 12M USD)".</summary>
     public string DescribeTightestLimit(IReadOnlyList<LimitVerdict> verdicts)
@@ -147,13 +125,6 @@ internal sealed class MemoContext
     public string DescribePrices() => string.Concat(Campaign.Objectives.Zip(Objectives, (spec, objective) =>
         spec.WorthText is null ? "" : $" Price of \"{objective.Label}\": {spec.WorthText}."));
 
-    /// <summary>Returns true if attackers' tactics were searched against a configuration.</summary>
-    public bool HasTacticSearch(EvaluatedCell cell) =>
-        Data.Outcome.Evidence.TacticSearches.Any(search => search.Cell == cell.Index && search.TacticsTried > 0);
-
-    /// <summary>Returns true if tactics were searched against a configuration of the memo, but not this one.</summary>
-    public bool IsLeftOutOfSearch(EvaluatedCell cell) => !HasTacticSearch(cell) && Cells.Any(HasTacticSearch);
-
     /// <summary>Returns the debt that a move to a configuration makes liquidatable, or null if none is known.</summary>
     /// <remarks>The share refers to the protocols that the move affects.</remarks>
     public string? FormatChangeCost(EvaluatedCell cell)
@@ -165,10 +136,6 @@ internal sealed class MemoContext
         return costs.Count == 0 ? null : Figures.FormatDollars(liquidatable) + share;
     }
 
-    /// <summary>Returns true if a move to a configuration makes any position liquidatable.</summary>
-    public bool HasChangeCost(EvaluatedCell cell) =>
-        Data.Outcome.Evidence.ChangeCosts.Any(cost => cost.Cell == cell.Index && cost.Liquidatable > 0);
-
     /// <summary>Returns the command that runs the stored campaign again with further arguments.</summary>
     public string GetRunCommand(params IEnumerable<string> arguments)
     {
@@ -176,18 +143,11 @@ internal sealed class MemoContext
         return ShellCommand.Format(["run", file.Replace(Path.DirectorySeparatorChar, '/'), .. arguments]);
     }
 
-    /// <summary>Returns the verdict of a configuration. It is empty if the campaign has no limits.</summary>
-    public MemoValue FormatVerdict(EvaluatedCell cell) =>
-        Limits.Count == 0 ? new MemoValue("") : Data.GetWords(cell).ToMemoValue();
-
     /// <summary>Returns true if a configuration meets its limits, but the checks after the sweep left it out.</summary>
     public bool IsPartlyChecked(EvaluatedCell cell) => Data.GetVerdict(cell).Reason == CellReason.NotChecked;
 
     /// <summary>Returns the verdict of one limit or case, such as "pass", "fail" or "open (undecided)".</summary>
     public MemoValue FormatVerdict(Verdict verdict) => VerdictWords.FromLimit(Data.Assessment, verdict).ToMemoValue();
-
-    /// <summary>Returns the verdict of a result that neither passes nor fails, with the reason.</summary>
-    public static MemoValue Open(string reason) => new($"open ({reason})", Verdict.Undecided);
 
     /// <summary>Returns a number that is smaller for a worse verdict.</summary>
     public static int Rank(Verdict verdict) => verdict switch

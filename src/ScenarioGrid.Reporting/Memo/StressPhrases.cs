@@ -22,7 +22,8 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     {
         // Prices come first, because the other shocks mostly amplify their moves.
         var active = inputs.ActiveShocks.Where(shock => named.Includes(shock.Name)).ToList();
-        var moves = active.Where(shock => shock.MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
+        var moves =
+            active.Where(shock => shock.MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
         var groups = moves.Union(active)
             .GroupBy(shock => Describe(shock, inputs.GetSize(shock)) + DescribeOrder(shock, moves));
         var shocks = groups.SelectMany(group => AddTargets(group.Key, [.. group]));
@@ -30,7 +31,8 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
             .Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
         var attacks = inputs.ActiveAttacks.Where(a => named.Includes(a.Name) && !IsPartOfCrisis(a.Time!));
         static string Capitalise(string text) => text.Split(' ')[0].Any(char.IsUpper) ? text : Prose.Capitalise(text);
-        return [.. crises.Concat(shocks).Union(attacks.Select(DescribeAttack)).Select(Capitalise).Select(Figures.Compact)];
+        var clauses = crises.Concat(shocks).Union(attacks.Select(DescribeAttack));
+        return [.. clauses.Select(Capitalise).Select(Figures.Compact)];
     }
 
     /// <summary>Returns the clause for one level of an axis, or the title of the axis if the level is null.</summary>

@@ -33,7 +33,8 @@ internal sealed class DecisionCaveats(
         if (reported.Reason == CellReason.LowersRisk || (cell.IsRiskReduction && !_data.HoldsEveryCheck(cell)))
         {
             var basis = cell.Change is { HasOnlyExistingLoans: true } ? "Only existing loans are simulated." : "";
-            yield return Caveat("lowers-risk", Why, "The proposal lowers the risk, so it need not meet the limits", basis);
+            yield return Caveat(
+                "lowers-risk", Why, "The proposal lowers the risk, so it need not meet the limits", basis);
         }
 
         foreach (var limit in cell.InheritedLimits)
@@ -113,7 +114,8 @@ internal sealed class DecisionCaveats(
     {
         { Source: ReadingSource.AfterHorizon, Mark: Verdict.Pass } =>
             Caveat("later-loss", StillAtRisk, $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon"),
-        { IsInfinite: true } when context.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy => Caveat(
+        { IsInfinite: true } when context.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy =>
+            Caveat(
             "figure-unbounded", Open, $"Nothing bounds the {limit.ShortLabel}", advice: $"{Prose.Capitalise(remedy)}."),
         { Mark: not Verdict.Undecided } => null,
         { Value: double.NaN } => Caveat("limit-without-data", Open, $"No path shows the {limit.ShortLabel}"),
@@ -136,7 +138,8 @@ internal sealed class DecisionCaveats(
                 var subject = isJudged ? context.Name(open) : Name(open);
                 var note = MorePathsNote.Create(context.Campaign, paths, subject, context.RunFolder);
                 var topic = isJudged && !open.IsRiskReduction ? Open : Background;
-                var finding = Caveat("more-paths", topic, "Too close to call on these paths", advice: note.Text).With("paths", paths);
+                var finding = Caveat("more-paths", topic, "Too close to call on these paths", advice: note.Text)
+                    .With("paths", paths);
                 return [finding with { Cell = open.Index, Command = note.Command }];
             }
         }
@@ -192,7 +195,8 @@ internal sealed class DecisionCaveats(
             : null;
         var reason = objection?.Text ?? ReadingText.Describe(configuration.Reason);
         double? value = null;
-        if (configuration.BindingLimit is { } index && configuration.Limits[index] is { Mark: not Verdict.Pass } reading)
+        if (configuration.BindingLimit is { } index
+            && configuration.Limits[index] is { Mark: not Verdict.Pass } reading)
         {
             var limit = summary.Limits[index];
             var place = SettingLabels.ToLowerCase(ReadingText.NameCase(reading));
@@ -214,7 +218,7 @@ internal sealed class DecisionCaveats(
             var owners = context.Campaign.Instances.IntersectBy(costs.Select(cost => cost.Instance), spec => spec.Name);
             var basis = owners.All(owner => owner.Inputs.Count == 0) ? "The positions are synthetic." : "";
             var total = costs.Sum(cost => cost.Liquidatable);
-            
+
             // The simulation may merge accounts, whereas the comparison of the books is exact.
             var exact = ProposedChange.Find(context)?.Books.Sum(book => book.Comparison.ForcedLiquidations.Debt) ?? 0;
             if (exact > total && !Axis.IsSame(exact, total))
@@ -224,7 +228,8 @@ internal sealed class DecisionCaveats(
             }
 
             var text = $"The change makes {Figures.Compact(amount)} liquidatable at once";
-            yield return Caveat("change-cost", total > 0 ? Warning : Background, text, basis).With("liquidatable", total);
+            yield return Caveat("change-cost", total > 0 ? Warning : Background, text, basis)
+                .With("liquidatable", total);
         }
 
         if (context.RecommendsChange && _data.Recommendation is { NextStepSettings: { } settings } choice)

@@ -94,7 +94,7 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
             Open, "The scenario ends before the losses do", Quote(finding, "value"), AdviseHorizon(finding)),
         FindingCode.BufferExhausted => new(
             Open, "The limited fund runs out, and no limit covers the rest",
-            $"The mean of {finding.Subject} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}{Place(finding)}.",
+            $"Mean {finding.Subject} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}{Place(finding)}.",
             $"Add a limit on {finding.Subject}."),
         FindingCode.CaseNotLimited => new(
             Open, $"No limit on a measure applies in {finding.Subject ?? "this campaign"}", Advice: "Add a limit."),
@@ -198,7 +198,9 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
     }
 
     private string AdviseTick() =>
-        context.Data.Assessment.TimeStep is { } check ? $"Run again with {TimeStepText.GetAdvice(_campaign, check)}." : "";
+        context.Data.Assessment.TimeStep is { } check
+            ? $"Run again with {TimeStepText.GetAdvice(_campaign, check)}."
+            : "";
 
     private LabelledFinding DescribeErrors()
     {

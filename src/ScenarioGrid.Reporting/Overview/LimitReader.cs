@@ -50,7 +50,8 @@ internal sealed class LimitReader(ReportData data)
         return worst with { IsPartial = isPartial, Mark = isOpen && worst.Mark != Verdict.Fail ? null : worst.Mark };
     }
 
-    /// <summary>Returns the values of the uncertainties in each stress case that is known for a configuration.</summary>
+    /// <summary>Returns the values of the uncertainties in each stress case that is known for a configuration.
+    /// </summary>
     public Dictionary<string, double[]> GetUncertainties(long cell)
     {
         var result = data.Results[cell];
@@ -103,12 +104,16 @@ internal sealed class LimitReader(ReportData data)
     }
 
     private Reading WithholdPass(Reading reading) =>
-        data.Assessment.ProvisionalReason is null || reading.Mark == Verdict.Fail ? reading : reading with { Mark = null };
+        data.Assessment.ProvisionalReason is null || reading.Mark == Verdict.Fail
+            ? reading
+            : reading with { Mark = null };
 
     private Reading Read(LimitResult result)
     {
         var reading = Read(result.Limit, result.Estimate, result.StressCase);
-        return result.Attack is null || result.Outcome.IsExact ? reading : reading with { Source = ReadingSource.Tactic };
+        return result.Attack is null || result.Outcome.IsExact
+            ? reading
+            : reading with { Source = ReadingSource.Tactic };
     }
 
     private Reading Read(int limit, Estimate estimate, string? stressCase) => Limits[limit].Read(estimate) with
@@ -171,7 +176,8 @@ internal sealed class LimitReader(ReportData data)
             }
         }
 
-        if ((cell.WithoutInherited ?? cell).Assumptions is { Holds: false, Error: null } varied && varied.Limit == limit)
+        if ((cell.WithoutInherited ?? cell).Assumptions is { Holds: false, Error: null } varied
+            && varied.Limit == limit)
         {
             yield return Create(varied.Value, ReadingSource.Assumptions, varied.StressCase);
         }

@@ -30,7 +30,8 @@ public static class ReadingText
             _ when !double.IsFinite(reading.Value) => value,
             { IsPartial: true } => $"{(metric.IsHigherBetter == true ? '≤' : '≥')} {value}",
             { Mark: Verdict.Undecided } when metric.FormatInterval(reading) is [_, ..] range => $"{value} ({range})",
-            { Headroom: null, Value: not 0, Low: double.NegativeInfinity, High: double.PositiveInfinity } => $"~{value}",
+            { Headroom: null, Value: not 0, Low: double.NegativeInfinity, High: double.PositiveInfinity } =>
+                $"~{value}",
             _ => value,
         };
     }

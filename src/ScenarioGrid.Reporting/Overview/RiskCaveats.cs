@@ -14,7 +14,8 @@ using static ScenarioGrid.Reporting.Overview.LabelledFinding;
 
 namespace ScenarioGrid.Reporting.Overview;
 
-/// <summary>The findings on losses that remain in the reported configuration, and on the precision of figures.</summary>
+/// <summary>The findings on losses that remain in the reported configuration, and on the precision of figures.
+/// </summary>
 internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
 {
     /// <summary>The share of the horizon by which downtime must rise to deserve a finding (assumed).</summary>
@@ -34,7 +35,8 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
     {
         var criteria = context.Limits.Concat(context.Objectives).DistinctBy(criterion => criterion.Label).ToList();
         var totalLosses = criteria.SelectMany(FindTotalLosses).DistinctBy(finding => finding.Text);
-        return [.. ListExposures(), .. totalLosses, .. ListDowntime(), .. ListUncovered(), .. criteria.SelectMany(Qualify)];
+        var precision = criteria.SelectMany(Qualify);
+        return [.. ListExposures(), .. totalLosses, .. ListDowntime(), .. ListUncovered(), .. precision];
     }
 
     private static string Dollars(double? value) => Figures.Compact(Figures.FormatIfKnown(value, Usd.Info));
@@ -56,7 +58,8 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         {
             var needs = Figures.Compact(RoutesBlock.FormatNeeds(route));
             var text = $"{Dollars(route.Takes)} by {instance} {route.Name} ({needs})";
-            yield return Caveat("largest-route", StillAtRisk, text, "This is the largest listed theft before any shock.")
+            yield return Caveat(
+                "largest-route", StillAtRisk, text, "This is the largest listed theft before any shock.")
                 .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes);
         }
 
@@ -71,7 +74,8 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
             var failure = peg.Failure;
             var topic = _change?.Concerns(failure.Factor) == false ? Background : StillAtRisk;
             var detail = PegText.Describe(peg, namesLender: pegs.Exists(other => other.Lender != peg.Lender));
-            yield return Caveat("peg-failure", topic, $"{Dollars(failure.LossIfWorthless)} if {failure.Factor} fails", detail)
+            yield return Caveat(
+                "peg-failure", topic, $"{Dollars(failure.LossIfWorthless)} if {failure.Factor} fails", detail)
                 .About(failure.Factor).With("loss", failure.LossIfWorthless);
         }
     }
@@ -133,7 +137,8 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         foreach (var shown in ProposalSummary.GetComparedCells(context))
         {
             var stake = index < 0 ? 0 : _data.Plan.GetParameterValues(measure.Instance, shown.Settings)[index];
-            var values = shown.StressCases.Select(criterion.GetValue).Append(context.GetEstimate(shown, criterion).Value);
+            var values =
+                shown.StressCases.Select(criterion.GetValue).Append(context.GetEstimate(shown, criterion).Value);
             if (values.Any(value => Math.Abs(value - stake) < StakeTolerance * stake))
             {
                 var text = $"A loss of {Dollars(stake)} wipes out {loss.Bearer} in {context.Name(shown)}";
@@ -151,7 +156,8 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         if (criterion.IsRough(estimate) || criterion.IsOpenAbove(estimate))
         {
             const string Detail = "The paths may have missed a rarer, larger loss.";
-            yield return Caveat("rough-estimate", Background, $"{criterion.Label} has no upper bound", Detail).About(name);
+            yield return Caveat("rough-estimate", Background, $"{criterion.Label} has no upper bound", Detail)
+                .About(name);
         }
 
         if (ReportData.DescribePathCount(estimate, _data.Results[cell.Index]) is { } paths)

@@ -79,13 +79,16 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
     {
         var instances = _campaign.Instances;
         List<LabelledFinding> findings = [];
-        void Add(IEnumerable<InstanceSpec> subjects, string code, FindingTopic topic, string text, string detail = "") =>
+        void Add(IEnumerable<InstanceSpec> subjects, string code, FindingTopic topic, string text, string detail =
+            "") =>
             findings.AddRange(ForAll(subjects, Caveat(code, topic, text, detail)));
 
-        Add(instances.Where(spec => spec.FilledCaps.Any()), "caps-filled", Assumed, "Caps are filled with new positions");
+        Add(instances.Where(spec => spec.FilledCaps.Any()), "caps-filled", Assumed,
+            "Caps are filled with new positions");
         var used = instances.IntersectBy(Lenders.SelectMany(GetLinks), spec => spec.Name).ToList();
         var oracles = used.Where(spec => FixedOracles.Contains(spec.Kind.Name));
-        foreach (var alike in oracles.GroupBy(spec => _change?.ConcernsOracle(spec.Name) == false ? Background : Assumed))
+        FindingTopic GetTopic(InstanceSpec feed) => _change?.ConcernsOracle(feed.Name) == false ? Background : Assumed;
+        foreach (var alike in oracles.GroupBy(GetTopic))
         {
             Add(alike, "oracle-ignores-market", alike.Key, "Size of a depeg, which the oracle ignores",
                 "A discount triggers no liquidation, so the loss depends on the discount that is assumed.");
@@ -102,7 +105,8 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
         foreach (var alike in Lenders.GroupBy(spec => GetChoice(spec, "rules") ?? spec.Kind.Name))
         {
             var verb = CheckedRules.Contains(alike.Key) ? "have been" : "have not been";
-            Add(alike, "lending-rules", Background, $"The rules \"{alike.Key}\" {verb} compared with a protocol's contracts");
+            Add(alike, "lending-rules", Background,
+                $"The rules \"{alike.Key}\" {verb} compared with a protocol's contracts");
         }
 
         return findings;
@@ -117,15 +121,18 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
 
         foreach (var asset in _change.Books.SelectMany(FindListingsWithoutManipulation).Distinct())
         {
-            yield return Caveat("manipulation-not-tested", NotTested, $"Manipulation of the price of {asset}").About(asset);
+            yield return Caveat("manipulation-not-tested", NotTested, $"Manipulation of the price of {asset}")
+                .About(asset);
         }
 
         var rates = _change.Axes.Where(axis => axis.Field.StartsWith("rate", StringComparison.Ordinal));
+        var affected = Lenders.Where(spec => rates.Any(axis => axis.HasOwner(spec.Name)));
         if (_change.Assets.Any(asset => asset is { ChangesRates: true, IsListing: false })
-            || Lenders.Any(spec => GetValue(spec, "depositRunSpeed") == 0 && rates.Any(axis => axis.HasOwner(spec.Name))))
+            || affected.Any(spec => GetValue(spec, "depositRunSpeed") == 0))
         {
             const string Text = "A run on deposits, and the lasting effects of the new rates";
-            yield return Caveat("rates-not-tested", NotTested, Text, "The figures do not forecast how demand responds.");
+            yield return Caveat(
+                "rates-not-tested", NotTested, Text, "The figures do not forecast how demand responds.");
         }
     }
 
@@ -157,11 +164,13 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
             if (searches[attack.Name].All(search => search.TacticsTried == 0))
             {
                 const string Detail = "The result rests on no search, so another tactic may breach a limit.";
-                yield return Caveat("tactics-not-searched", NotTested, $"Other tactics of {name}", Detail).About(attack.Name);
+                yield return Caveat("tactics-not-searched", NotTested, $"Other tactics of {name}", Detail)
+                    .About(attack.Name);
             }
             else if (attack.PinnedTactics.Count > 0)
             {
-                var pinned = Prose.List(attack.PinnedTactics.Select(key => key == WellKnownNames.Onset ? "onset" : key));
+                var pinned =
+                    Prose.List(attack.PinnedTactics.Select(key => key == WellKnownNames.Onset ? "onset" : key));
                 yield return Caveat("tactics-pinned", NotTested, $"Another {pinned} of {name}").About(attack.Name);
             }
 

@@ -131,7 +131,9 @@ internal sealed class SummaryBuilder(MemoContext context)
     private List<ComparedColumn> AddNeighbours(List<ConfigurationSummary> all, ComparedColumn reported, int axis)
     {
         var centre = reported.Configuration;
-        var looser = centre.Status == RunStatus.Fail ? null : _data.Axes[axis].Members.First().Setting?.RiskTerm?.Looser;
+        var looser = centre.Status == RunStatus.Fail
+            ? null
+            : _data.Axes[axis].Members.First().Setting?.RiskTerm?.Looser;
         CellRole GetRole(int side) => (looser, side) switch
         {
             (Looser.Higher, > 0) or (Looser.Lower, < 0) => CellRole.TooLoose,

@@ -22,7 +22,8 @@ public sealed class EvidenceBlocks(ReportData data, string? runFolder = null)
     {
         var compared = ProposalSummary.GetComparedCells(_context)
             .Select(cell => (_context.GetRole(cell), data.GetExposure(cell))).ToList();
-        MemoBlock[] exact = [SubjectsBlock.Create(compared), RoutesBlock.Create(compared), FiguresBlock.Create(compared)];
+        MemoBlock[] exact =
+            [SubjectsBlock.Create(compared), RoutesBlock.Create(compared), FiguresBlock.Create(compared)];
         return Keep([.. DescribeBooks(), new LossesBlock(_context).Create(), .. exact]);
     }
 
@@ -87,11 +88,14 @@ public sealed class EvidenceBlocks(ReportData data, string? runFolder = null)
         Add("Stopped early", data.StoppedCount > 0 ? stopped : null);
         if (data.Outcome.Evidence.TailSampling is { } tail)
         {
-            Add("Stratified", $"ES also uses the {tail.SelectedPaths} most severe of {tail.ScreenedPaths} price paths.");
+            Add("Stratified",
+                $"ES also uses the {tail.SelectedPaths} most severe of {tail.ScreenedPaths} price paths.");
         }
 
-        Add("Time step", [$"Each path has {campaign.Grid.Describe()}.", .. TimeStepText.GetNotes(campaign, data.Assessment)]);
-        Add("Statistics", _context.Limits.Concat(_context.Objectives).Select(criterion => criterion.StatisticDefinition));
+        Add("Time step",
+            [$"Each path has {campaign.Grid.Describe()}.", .. TimeStepText.GetNotes(campaign, data.Assessment)]);
+        Add("Statistics", _context.Limits.Concat(_context.Objectives)
+            .Select(criterion => criterion.StatisticDefinition));
         Add("Prices", _context.DescribePrices().Trim());
         Add("Plug-ins", campaign.GetUsedPlugins().Select(plugin => $"Add --plugin for {plugin.Id.Name}."));
         var place = runFolder is null ? $"Run all commands in the folder of run {run.Run}. " : "";
@@ -107,7 +111,8 @@ public sealed class EvidenceBlocks(ReportData data, string? runFolder = null)
         if (data.Outcome.Map is { } computed)
         {
             var map = new MapPanel(data.Campaign, computed);
-            var table = map.Table with { Caption = $"{map.Caption}. Columns: {map.ColumnTitle}. {map.Banner}".TrimEnd() };
+            var table =
+                map.Table with { Caption = $"{map.Caption}. Columns: {map.ColumnTitle}. {map.Banner}".TrimEnd() };
             blocks.Add(new MemoBlock("map", MapPanel.Title, [table], [new MemoNote("Legend", map.Legend)]));
         }
 

@@ -51,7 +51,8 @@ public static class SummaryTables
 
         foreach (var (index, objective) in summary.Objectives.Index())
         {
-            table.AddFigures($"Objective: {objective.Label}", c => ReadingText.FormatValue(objective, c.Objectives[index]));
+            table.AddFigures(
+                $"Objective: {objective.Label}", c => ReadingText.FormatValue(objective, c.Objectives[index]));
         }
 
         table.Add(new MemoColumn("Status"), c => VerdictWords.FromReason(c.Reason).ToMemoValue());
@@ -78,7 +79,8 @@ public static class SummaryTables
         table.AddText("Case", row => row.Case);
         foreach (var column in columns)
         {
-            table.Add(new(ReadingText.GetLabel(column.Role), IsNumeric: true), row => Format(column, row.Limit, row.Case));
+            table.Add(
+                new(ReadingText.GetLabel(column.Role), IsNumeric: true), row => Format(column, row.Limit, row.Case));
         }
 
         return new MemoBlock("cases", "Limits by case", table.Build(), []);

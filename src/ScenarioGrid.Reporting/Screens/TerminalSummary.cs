@@ -121,7 +121,8 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
         var table = new TableBuilder<MetricRow>(rows);
         
         // Beside a limit under stress, an objective would otherwise seem to contradict it.
-        var isStressed = rows.Any(row => row.Reported is { StressCase: not null } or { Source: > ReadingSource.Tactic });
+        var isStressed =
+            rows.Any(row => row.Reported is { StressCase: not null } or { Source: > ReadingSource.Tactic });
         bool IsMilder(Metric metric) => isStressed && metric is { Limit: null, IsExact: false };
         table.AddText("Measure", row => row.Metric.Label + (IsMilder(row.Metric) ? " (scenario)" : ""));
         foreach (var (index, column) in _screen.Summary.Columns.Index())

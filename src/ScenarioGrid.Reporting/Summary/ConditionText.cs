@@ -45,45 +45,6 @@ public static class ConditionText
         return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
     }
 
-    /// <summary>Returns, for example, "depends most on the assumed pool refill time".</summary>
-    /// <remarks>Break-even values are not sought for a configuration that was passed over.</remarks>
-    internal static string Summarise(Campaign campaign, EvaluatedCell cell)
-    {
-        if (cell.Assumptions is not { Holds: false, Error: null } check)
-        {
-            return $"holds {Describe(campaign, cell)}";
-        }
-
-        if (check.ListedValues.Count > 0)
-        {
-            return "is not shown to hold at the values listed under assumptions";
-        }
-
-        return check.Drivers is [{ IsSignificant: true } driver, ..]
-            ? $"depends most on the assumed {Name(campaign, driver.Input)}"
-            : "is not shown to hold when the assumed inputs vary together";
-    }
-
-    /// <summary>Returns the opposite of the condition, such as "pool refill time is above about 100 s".</summary>
-    internal static string DescribeBreach(Campaign campaign, AssumptionCheck check)
-    {
-        if (check.Condition is not { BreakEven: not null } condition)
-        {
-            return "several assumed inputs are worse together";
-        }
-
-        string DescribeOne(PassCondition part)
-        {
-            var value = QuantityFormat.Rounded(part.BreakEven!.Value, Digits);
-            var isNumber = FindParameter(campaign, part.Input).Unit is not null;
-            var stated = Format(campaign, part.Input, part.Input.Value);
-            var level = Format(campaign, part.Input, value);
-            return $"{Name(campaign, part.Input)} is {(isNumber ? "about " : "")}{level} instead of {stated}";
-        }
-
-        return Prose.List(new[] { condition, condition.Partner }.OfType<PassCondition>().Select(DescribeOne));
-    }
-
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>
     internal static string GetLabel(Campaign campaign, AssumedRange input) =>
         SettingLabels.Get(campaign, [.. input.Owners], input.Parameter, FindParameter(campaign, input));

@@ -67,11 +67,6 @@ public sealed class ReportData : ResultLookup
     /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
     public EvaluatedCell? Reported { get; }
 
-    /// <summary>The cells whose limits are tabulated: the current configuration and the proposal if they do not pass,
-    /// because they then decide the status, and the reported configuration.</summary>
-    public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
-        Frontier.FindAssessed(Campaign).Where(cell => !IsCandidate(cell) || cell.Index == Reported!.Index);
-
     /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
     public IReadOnlyList<UncoveredLoss> UncoveredLosses =>
         Reported is null ? [] : UncoveredLoss.Find(Plan, this, Reported);
@@ -104,9 +99,6 @@ public sealed class ReportData : ResultLookup
     /// <summary>Returns true if a configuration breaches a limit, even if it is adopted as a proposal.</summary>
     internal bool HasBreach(EvaluatedCell cell) => GetVerdict(cell).Basis.GetStatus() == RunStatus.Fail;
 
-    /// <summary>Returns true if the limits of a configuration hold only under a condition.</summary>
-    internal bool HasCondition(EvaluatedCell cell) => GetVerdict(cell).Basis == CellReason.Condition;
-
     /// <summary>Returns true if the limits of a configuration and all their checks hold, even in a draft.</summary>
     internal bool HoldsEveryCheck(EvaluatedCell cell) =>
         GetVerdict(cell).Basis is CellReason.Checked or CellReason.Draft;
@@ -123,20 +115,6 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
-
-    /// <summary>Describes <see cref="NamedCells"/> for use in a sentence.</summary>
-    internal string NamedCellsPhrase => (Campaign.Current, Campaign.Sweep.Presets.Count) switch
-    {
-        (null, _) => "the presets",
-        (_, 0) => "the current configuration",
-        _ => "the current configuration and the presets",
-    };
-
-    /// <summary>A collective label for <see cref="NamedCells"/>: "current", "presets" or both.</summary>
-    public string NamedCellsLabel => string.Join(" and ", new[]
-    {
-        Campaign.Current is null ? null : "current", Campaign.Sweep.Presets.Count == 0 ? null : "presets",
-    }.OfType<string>());
 
     /// <summary>The display unit of each objective.</summary>
     public IReadOnlyList<DisplayUnit> ObjectiveUnits { get; }

@@ -1,6 +1,4 @@
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -26,26 +24,6 @@ public static class StressCaseText
     internal static IEnumerable<string> ListChanges(Campaign campaign, double[] levels) =>
         FindChanges(campaign.StressCases, levels).Select(change => Figures.Compact(Describe(campaign, change)));
 
-    /// <summary>Returns the base case value of the only input that a stress case changes, if any.</summary>
-    internal static string FormatBaseValue(Campaign campaign, string name) =>
-        FindChanges(campaign, name) is [var only] && !IsSelfContained(only)
-            ? FormatAsWritten(only.Axis, only.BaseValue)
-            : "";
-
-    /// <summary>Returns the inputs that a cell's combined worst case changes, or null if it has no such case.</summary>
-    internal static string[]? ListCombinedChanges(Campaign campaign, CellResult result)
-    {
-        var cases = campaign.StressCases.All;
-        if (cases is not [.., { Settings: null }] || result.StressCases.Count < cases.Count)
-        {
-            return null;
-        }
-
-        var baseCase = result.GetBaseCriteria(campaign);
-        var settings = StressCaseSettings.Get(campaign, cases.Count - 1, baseCase, result.StressCases);
-        return [.. FindChanges(campaign.StressCases, settings).Select(change => Describe(campaign, change))];
-    }
-
     private static List<Change> FindChanges(Campaign campaign, string name) => FindChanges(
         campaign.StressCases,
         campaign.StressCases.All.FirstOrDefault(stressCase => stressCase.Name == name)?.Settings ?? []);
@@ -56,9 +34,6 @@ public static class StressCaseText
             .Select((value, axis) => new Change(cases.Axes[axis], cases.BaseValues[axis], value));
         return [.. changes.Where(change => change.Value != change.BaseValue)];
     }
-
-    private static bool IsSelfContained(Change change) => change.Axis.Target == AxisTarget.Substitute
-        || (IsSeverity(change.Axis) && change is { BaseValue: 1 } or { BaseValue: 0, Value: 1 });
 
     private static bool IsSeverity(Axis axis) => axis is { Target: AxisTarget.Schedule, Field: "severity" };
 

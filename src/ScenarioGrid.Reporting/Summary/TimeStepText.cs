@@ -76,12 +76,6 @@ public static class TimeStepText
                 $"At a shorter tick, the paths move towards violating {finding.Subject}, but within sampling error.",
                 $"To confirm the verdict, run the campaign with {GetAdvice(campaign, assessment.TimeStep!)}."));
 
-    /// <summary>Returns the sentences that describe a campaign's own grid and the warnings about it.</summary>
-    internal static IEnumerable<string> DescribeGrid(Campaign campaign) => campaign.Warnings
-        .Where(warning => warning.Code is "TICK" or "TICK_BUDGET" or "BREAKPOINTS")
-        .Select(warning => $"Warning: {SplitIntoSentences(warning.Message)}.")
-        .Prepend($"Each path has {campaign.Grid.Describe()}.");
-
     /// <summary>Returns a table of the means on both grids for every case that was compared.</summary>
     internal static IEnumerable<MemoTable> GetTables(Campaign campaign, RunAssessment assessment) =>
         (assessment.TimeStep?.Cases ?? [])
@@ -147,13 +141,6 @@ public static class TimeStepText
             return $"{Prose.Capitalise(label)} is {fine} instead of {coarse} "
                 + $"in {DescribeCase(campaign, result, other)}.";
         });
-
-    /// <summary>Makes a sentence of each part of a diagnostic: the problem, its reason and the remedy.</summary>
-    private static string SplitIntoSentences(string message)
-    {
-        var parts = message.Split(["; ", ", because "], StringSplitOptions.None);
-        return string.Join(". ", parts.Skip(1).Select(Prose.Capitalise).Prepend(parts[0]));
-    }
 
     private static string NameCell(Campaign campaign, long cell, string? other) => cell switch
     {

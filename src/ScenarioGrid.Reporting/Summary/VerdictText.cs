@@ -1,18 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
-
-/// <summary>One row in a table of limits.</summary>
-/// <param name="Text">The limit as written in the campaign file.</param>
-/// <param name="Value">The estimate in the cell.</param>
-/// <param name="Interval">Its 95 % confidence interval.</param>
-/// <param name="Verdict">The verdict of the limit in the cell.</param>
-/// <param name="Passing">The number of cells that pass the limit.</param>
-public sealed record LimitRow(string Text, string Value, string Interval, Verdict Verdict, int Passing);
 
 /// <summary>Formats a <see cref="RunAssessment"/> as text for reports and the terminal.</summary>
 public static class VerdictText
@@ -44,21 +34,6 @@ public static class VerdictText
     internal static string DescribePathsNeeded(int paths, string subject) => paths < PathForecast.MaxPaths
         ? Invariant($"About {paths} paths should decide {subject}.")
         : $"Deciding {subject} would take a million paths or more. Assume that there is no headroom.";
-
-    /// <summary>Returns every limit with its estimate and verdict in one cell.</summary>
-    public static IEnumerable<LimitRow> GetLimitRows(ReportData data, EvaluatedCell cell) =>
-        data.Campaign.Limits.Select((limit, i) =>
-        {
-            var unit = data.Campaign.GetUnit(limit.Measure, limit.Statistic);
-            var estimate = data.GetEstimate(cell.Index, limit.Measure, limit.Statistic)!.Value;
-            var interval = Figures.FormatInterval(estimate, unit, [limit.Limit]);
-            interval += ReportData.DescribePathCount(estimate, data.Results[cell.Index]) is { } paths
-                ? $", {paths}"
-                : "";
-            var passing = data.Cells.Count(other => other.Limits[i].Verdict == Verdict.Pass);
-            var value = Figures.Format(estimate.Value, unit, limit.Limit);
-            return new LimitRow(limit.Text, value, interval, cell.Limits[i].Verdict, passing);
-        });
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -227,8 +227,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Equal(expected.Finding is null, errors.Count == 0);
         Assert.Superset(new[] { expected.Finding }.OfType<string>().ToHashSet(), errors.OfType<string>().ToHashSet());
         Assert.Equal(expected.Status, GetStatus(Parse(Read("manifest.json"))));
-        Assert.Contains($"{expected.Label}: ", Read("summary.md"), StringComparison.Ordinal);
-        Assert.Contains($"<h2>{expected.Label}: ", Read("report.html"), StringComparison.Ordinal);
+        Assert.Contains($"## {expected.Label}", Read("summary.md"), StringComparison.Ordinal);
+        Assert.Contains(expected.Label, Read("report.html"), StringComparison.Ordinal);
         Assert.Contains($",{expected.Status},", Read("cells.csv"), StringComparison.Ordinal);
         Assert.Equal(expected.Status, await GetListedStatusAsync("--runs", Runs));
 

@@ -90,7 +90,8 @@ public class UncoveredLossTests
     [Fact]
     public void A_fixed_oracle_is_a_caveat()
     {
-        Assert.Equal("feed", Assert.Single(Create("both.p50 < 1B USD").Summarise().Find("oracle-ignores-market")).Subject);
+        Assert.Equal("feed", Assert.Single(Create("both.p50 < 1B USD").Summarise().Find("oracle-ignores-market"))
+            .Subject);
     }
 
     [Fact]

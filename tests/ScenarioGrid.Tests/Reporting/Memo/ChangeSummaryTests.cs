@@ -94,7 +94,8 @@ public class ChangeSummaryTests
     private static string Flatten(ChangeSummary summary)
     {
         var rows = summary.Blocks.SelectMany(block => block.Tables).SelectMany(table => table.Rows);
-        return string.Join('|', rows.SelectMany(row => row.Values).Select(value => value.Text).Concat(summary.Sentences));
+        return string.Join('|', rows.SelectMany(row => row.Values).Select(value => value.Text)
+            .Concat(summary.Sentences));
     }
 
     private static BookComparison Compare(string changes, bool hasAccounts = true)

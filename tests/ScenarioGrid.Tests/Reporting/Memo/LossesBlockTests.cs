@@ -75,7 +75,8 @@ public class LossesBlockTests
     [Fact]
     public void The_victims_of_a_theft_are_named_even_if_no_lender_has_bad_debt_yet()
     {
-        var losses = GetLosses(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
+        var losses =
+            GetLosses(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
 
         Assert.Contains("attacker: 7M USD", Assert.Single(losses.Notes).Text, StringComparison.Ordinal);
     }

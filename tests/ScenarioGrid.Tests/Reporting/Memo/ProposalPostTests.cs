@@ -56,7 +56,8 @@ public class ProposalPostTests
         var summary = RunSummary.Create(data);
         Assert.Contains("no cap to fill", Write(data)[0], StringComparison.Ordinal);
         Assert.Equal(FindingTopic.Background, Assert.Single(summary.Find("peg-failure")).Topic);
-        Assert.All(summary.Find("oracle-ignores-market"), oracle => Assert.Equal(FindingTopic.Background, oracle.Topic));
+        Assert.All(
+            summary.Find("oracle-ignores-market"), oracle => Assert.Equal(FindingTopic.Background, oracle.Topic));
     }
 
     [Fact]

@@ -6,7 +6,6 @@ using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Screens;
@@ -153,7 +152,8 @@ public class RunSummaryTests
 
         var screen = new SummaryScreen(summary);
         Assert.Equal((RunStatus.Pass, "Keep"), (summary.Status, screen.Action));
-        Assert.Equal("Bad debt, mean|Security|$3M ✓|$8M|38%|$2.9M to $3.1M|Scenario", GetRow(SummaryTables.Limits(screen)));
+        Assert.Equal(
+            "Bad debt, mean|Security|$3M ✓|$8M|38%|$2.9M to $3.1M|Scenario", GetRow(SummaryTables.Limits(screen)));
         Assert.Single(summary.Find("tactics-not-searched"));
     }
 
@@ -241,7 +241,8 @@ public class RunSummaryTests
         var blank = new Finding(default, FindingSeverity.Error) { Subject = data.Campaign.Limits[0].Text, Cell = 2 };
         var sample = figures.Aggregate(blank, (finding, figure) => finding.With(figure, 60));
 
-        Assert.All(Enum.GetValues<FindingCode>(), code => Assert.NotEmpty(templates.Fill(sample with { Code = code }).Text));
+        Assert.All(
+            Enum.GetValues<FindingCode>(), code => Assert.NotEmpty(templates.Fill(sample with { Code = code }).Text));
     }
 
     private static RunSummary Summarise(RunOutcome outcome)
