@@ -137,9 +137,6 @@ public sealed record EvaluatedCell(
         .DefaultIfEmpty()
         .Min();
 
-    /// <summary>The number of stress cases passed.</summary>
-    public int PassedCaseCount => StressCases.Count(result => result.IsAccepted);
-
     /// <summary>
     /// Batch residuals of each of <see cref="Objectives"/> (see <see cref="BatchResiduals"/>), or empty if unavailable.
     /// </summary>

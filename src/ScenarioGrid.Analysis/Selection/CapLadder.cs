@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Analysis.Selection;
@@ -25,8 +24,4 @@ public sealed class CapLadder
     public EvaluatedCell? LargestSafe => Steps.SkipWhile(cell => !cell.MeetsLimits)
         .TakeWhile(cell => cell is { MeetsLimits: true, IsConditional: false, HiddenLoss: null })
         .LastOrDefault(cell => cell.IsTested);
-
-    /// <summary>The smallest cap from which every tested one breaches a limit, or null.</summary>
-    public EvaluatedCell? FirstBreach =>
-        Steps.Reverse().TakeWhile(cell => cell.Verdict == Verdict.Fail).LastOrDefault();
 }

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
@@ -9,20 +8,6 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>Phrases for a configuration that meets its limits only at some values of the assumed inputs.</summary>
 public static class ConditionText
 {
-    /// <summary>Returns the phrase that follows "holds" for a conditional configuration.</summary>
-    public static string Describe(Campaign campaign, EvaluatedCell cell)
-    {
-        if (cell.Assumptions is { Holds: false } check)
-        {
-            return Describe(campaign, check);
-        }
-
-        return cell.FindReason(CaseOutcome.Conditional)
-            is { Code: FindingCode.RouteNotStaged or FindingCode.RouteProfitable, Subject: { } route }
-            ? $"only if no attacker uses the route {Prose.Quote(route)}"
-            : "only because prices recover";
-    }
-
     /// <summary>The significant digits of a break-even value, which is only approximate.</summary>
     private const int Digits = 2;
 

@@ -31,8 +31,6 @@ public sealed class ReportData : ResultLookup
         }
 
         Reported = Frontier.FindReported(Campaign.Current);
-        ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
-            Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
         ObjectiveLabels = [.. Frontier.Objectives.Select(o => o.Label)];
         NamedCells = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Presets.Select(p => p.Cell)).Distinct()
             .Select(FindCell).OfType<EvaluatedCell>()];
@@ -66,10 +64,6 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
     public EvaluatedCell? Reported { get; }
-
-    /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
-    public IReadOnlyList<UncoveredLoss> UncoveredLosses =>
-        Reported is null ? [] : UncoveredLoss.Find(Plan, this, Reported);
 
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
     public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);
@@ -115,9 +109,6 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
-
-    /// <summary>The display unit of each objective.</summary>
-    public IReadOnlyList<DisplayUnit> ObjectiveUnits { get; }
 
     /// <summary>The display label of each objective.</summary>
     public IReadOnlyList<string> ObjectiveLabels { get; }
@@ -206,14 +197,6 @@ public sealed class ReportData : ResultLookup
         _ when value is Quantity.None => Quantity.NoneText,
         _ => QuantityFormat.Input(value, parameter.Unit),
     };
-
-    /// <summary>Formats a value of an objective, as in "1.2M USD".</summary>
-    public string ObjectiveText(int objective, double value)
-    {
-        var spec = Campaign.Objectives[objective];
-        var limits = Figures.GetLimits(Campaign, spec.Measure, spec.Statistic);
-        return Figures.Format(value, Campaign.GetUnit(spec.Measure, spec.Statistic), limits);
-    }
 
     /// <summary>
     /// Formats the confidence interval of the size of a difference in an objective, as in "0.9M to 1.2M USD".

@@ -36,7 +36,7 @@ public class UncoveredLossTests
     [InlineData("pool.slippage.p50 < 1 %", "pool.lossVersusRebalancing", 50e6)]
     public void The_largest_loss_is_no_variant_or_term_of_a_limited_one(string limits, string measure, double amount)
     {
-        var loss = new ReportData(Create(limits)).UncoveredLosses[0];
+        var loss = FindLosses(new ReportData(Create(limits)))[0];
 
         Assert.Equal((measure, amount), (loss.Measure.Name, loss.ExpectedShortfall));
     }
@@ -72,7 +72,7 @@ public class UncoveredLossTests
             measure => campaign.Statistics.Select(_ => Estimate.Exact(IsTheft(measure) ? 3e8 : 0, 64)));
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]));
 
-        var owners = data.UncoveredLosses.Select(loss => campaign.Instances[loss.Measure.Instance].Name);
+        var owners = FindLosses(data).Select(loss => campaign.Instances[loss.Measure.Instance].Name);
         Assert.Equal(listed, string.Join(' ', owners.Order()));
     }
 
@@ -140,4 +140,7 @@ public class UncoveredLossTests
             measure => campaign.Statistics.Select(_ => Estimate.Exact(Amounts.GetValueOrDefault(measure.Name), 64)));
         return SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]);
     }
+
+    private static IReadOnlyList<UncoveredLoss> FindLosses(ReportData data) =>
+        UncoveredLoss.Find(data.Plan, data, data.Reported!);
 }
