@@ -9,7 +9,7 @@ namespace ScenarioGrid.Reporting.Charts;
 internal sealed class ParameterChart
 {
     private const int MaxPoints = 5;
-    private const int MaxLimits = 4;
+    private const int MaxLimits = 3;
 
     /// <summary>A larger share is drawn at this height with its value, so that the limit remains legible.</summary>
     private const double MaxShare = 15;

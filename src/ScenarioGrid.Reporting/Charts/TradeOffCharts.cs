@@ -10,6 +10,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
 {
     private const int MaxMetrics = 12;
     private const int MaxLabelledPoints = 8;
+    private const double MaxStretch = 3;
 
     /// <summary>The relative change below which a measure counts as unaffected by a parameter (assumed).</summary>
     private const double MinChange = 0.02;
@@ -62,9 +63,9 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         var caption = $"{sweep.DescribeSample(pair.Points.Count)}.";
         if (pair.Axis is { } axis)
         {
-            if (index == 0 && sweep.Summary.Today is { } today && !pair.Points.Contains(today.Configuration))
+            if (index == 0 && FindTodayOffLine(pair) is { } today)
             {
-                lines.Add(sweep.GetLine(today.Configuration, axis));
+                lines.Add(sweep.GetLine(today, axis));
             }
 
             caption = $"By {SettingLabels.ToLowerCase(sweep.Summary.Parameters[axis].Label)}.";
@@ -74,10 +75,20 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         ChartSeries[] series = [.. lines.Select(line => CreateSeries(pair, line))];
         var plot = new CartesianPlot(pair.X.CreateAxis(shown), pair.Y.CreateAxis(shown), series);
         caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " Green: within limits.";
-        caption += series.Any(line => line.Points.Any(point => point.IsHollow == true)) ? PlottedSweep.HollowLegend : "";
+        var hasHollow = series.Any(line => line.Points.Any(point => point.IsHollow == true));
+        caption += hasHollow ? PlottedSweep.HollowLegend : "";
         var second = ReadingText.GetLabel(pair.X.Metric.Goal).ToLowerInvariant();
         var title = pair.HasTwoGoals ? $"{ReadingText.GetLabel(pair.Y.Metric.Goal)} against {second}" : "The trade-off";
         return new Chart($"trade-off-{index + 1}", title, caption, [plot]);
+    }
+
+    /// <summary>Returns today's configuration if it needs its own line, and would not flatten the main one.</summary>
+    private ConfigurationSummary? FindTodayOffLine(TradeOff pair)
+    {
+        var today = sweep.Summary.Today?.Configuration;
+        var top = pair.Points.Select(c => pair.Y.Read(c).Value).Append(pair.Y.Metric.Limit ?? 0).Max();
+        var fits = today is not null && !pair.Points.Contains(today) && pair.Y.Read(today).Value <= MaxStretch * top;
+        return fits ? today : null;
     }
 
     private ChartSeries CreateSeries(TradeOff pair, List<ConfigurationSummary> line)

@@ -157,12 +157,13 @@
         { coord: [left ?? -Infinity, bottom ?? -Infinity], itemStyle }, { coord: [right ?? Infinity, top ?? Infinity] },
       ]);
     }
+    const headroom = plot.y.scale === 'fromZero' ? 1.05 : 1;
     const first = plot.series[0]?.points[0];
     return {
       type: 'line',
       silent: true,
       symbol: 'none',
-      data: [[left ?? right ?? x.place(first?.x), bottom ?? top ?? y.place(plot.y.max ?? first?.y)]],
+      data: [[left ?? right ?? x.place(first?.x), bottom ?? (top && top * headroom) ?? y.place(plot.y.max ?? first?.y)]],
       markArea: { silent: true, z: -1, data: areas },
       markLine: {
         silent: true,

@@ -50,8 +50,9 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         Chart?[] charts = sweep is not null && data.Outcome.Grid.SweptAxes.Count > MaxPicturedParameters
             ? [ParallelChart.Create(sweep), SensitivityChart.Create(data)]
             : [];
+        var summary = screen.Summary;
         MemoBlock[] results =
-            [SummaryTables.Limits(screen), SummaryTables.Cases(screen.Summary), SummaryTables.Configurations(screen.Summary)];
+            [SummaryTables.Limits(screen), SummaryTables.Cases(summary), SummaryTables.Configurations(summary)];
         return new ReportSection("configurations", "Configurations")
         {
             Note = "The files report.json and cells.csv contain every configuration.",
@@ -80,7 +81,8 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         var errors = new MemoTable(
             $"Errors ({rows.Count()} of {failed.Count})", ["Configuration", "Values", "Error"], rows, textColumns: 3);
         var timeStep = new MemoBlock(
-            "time-step", "Time step, on a separate sample", [.. TimeStepText.GetTables(data.Campaign, data.Assessment)], []);
+            "time-step", "Time step, on a separate sample",
+            [.. TimeStepText.GetTables(data.Campaign, data.Assessment)], []);
         return new ReportSection("checks", "Checks")
         {
             Tables = [errors],
@@ -91,7 +93,8 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
     private ReportSection CreateReproduce()
     {
         var run = screen.Summary.Provenance;
-        MemoNote[] identity = [new("Input hash", run.InputHash), new("Result hash", run.ResultHash), new("Machine", run.Machine)];
+        MemoNote[] identity =
+            [new("Input hash", run.InputHash), new("Result hash", run.ResultHash), new("Machine", run.Machine)];
         var file = new MemoNote("campaign.yaml", "") { Command = data.Campaign.Text };
         return new ReportSection("reproduce", "Reproduce")
         {

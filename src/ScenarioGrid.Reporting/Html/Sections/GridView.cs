@@ -39,7 +39,7 @@ public sealed record GridView(
 
         Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
-        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". ✗ names the breached limit." : ".");
+        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". ✗ names the breach." : ".");
         return new GridView(shown.Metric.Label, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,
@@ -61,9 +61,12 @@ public sealed record GridView(
             return null;
         }
 
-        Square Read(int limit, string name) => byCase[limit].Where(r => Name(r) == name).MinBy(r => r.Slack) is { } worst
-            ? new Square(ReadingText.Format(sweep.Summary.Limits[limit], worst), Tooltip: ReadingText.NameCase(worst))
-            : new Square("–");
+        Square Read(int limit, string name)
+        {
+            var worst = byCase[limit].Where(reading => Name(reading) == name).MinBy(reading => reading.Slack);
+            return new Square(worst is null ? "–" : ReadingText.Format(sweep.Summary.Limits[limit], worst));
+        }
+
         var rows = cases.Take(MaxRows).Select(name => new Row(name, [.. limits.Select(limit => Read(limit, name))]));
         var caption = cases.Count > MaxRows ? $"The worst {MaxRows} of {cases.Count}." : "Worst first.";
         return new GridView("Stress cases", caption, [.. limits.Select(i => sweep.Summary.Limits[i].Label)], [.. rows]);

@@ -27,17 +27,18 @@ public sealed class SummaryView
     {
         Screen = screen;
 
-        // Another statistic of a limited measure would be a second figure for the same loss.
+        // Another statistic of a limited measure is left out, unless it guided the choice.
         var limits = screen.Summary.Limits;
-        bool IsRepeated(Metric metric) =>
-            metric.IsHigherBetter is null && limits.Any(limit => limit.ShortLabel == metric.ShortLabel);
-        Rows = [.. screen.Rows.Where(row => !IsRepeated(row.Metric)).Take(limits.Count + MaxObjectives)];
+        var isChosen = screen.Summary.Reported?.Role == CellRole.Recommended;
+        bool IsNeeded(Metric metric) => metric.Limit is not null || (isChosen && metric.IsHigherBetter is not null)
+            || limits.All(limit => limit.ShortLabel != metric.ShortLabel);
+        Rows = [.. screen.Rows.Where(row => IsNeeded(row.Metric)).Take(limits.Count + MaxObjectives)];
         if (sweep is not null)
         {
             // A stress map needs half of the width.
-            var pictures = ListPictures(data, sweep).OfType<RenderFragment>().ToList();
             var hasMap = IsSingle(sweep) && data.Outcome.Map is not null;
             var count = hasMap || limits.Count > MaxLimitsBesideThreePictures ? 2 : 3;
+            var pictures = ListPictures(data, sweep, count).OfType<RenderFragment>().ToList();
             Pictures = [.. pictures.Take(count)];
             FurtherPictures = [.. pictures.Skip(count)];
         }
@@ -70,11 +71,15 @@ public sealed class SummaryView
     {
         get
         {
+            // Open questions and warnings are shown even if they exceed the room.
+            string[] urgent = [ReadingText.GetLabel(FindingTopic.Open), ReadingText.GetLabel(FindingTopic.Warning)];
+            int CountRequired(LabelledRow row) => urgent.Contains(row.Label) ? Math.Min(row.Items.Count, 3) : 1;
             var rows = Screen.Findings;
-            var room = FindingsLength - rows.Sum(row => row.Items[0].Text.Length);
+            var required = rows.SelectMany(row => row.Items.Take(CountRequired(row)));
+            var room = FindingsLength - required.Sum(item => item.Text.Length);
             foreach (var row in rows)
             {
-                var count = 1;
+                var count = CountRequired(row);
                 while (count < row.Items.Count && row.Items[count].Text.Length <= room)
                 {
                     room -= row.Items[count].Text.Length;
@@ -96,10 +101,11 @@ public sealed class SummaryView
         sweep.Summary.Reported?.Role is CellRole.Proposed or CellRole.Scenario || sweep.All.Count == 1;
 
     /// <summary>Returns the pictures, most important first. Those that do not apply are null.</summary>
-    private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep)
+    private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep, int count)
     {
         var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show).ToList();
-        var byParameter = sweep is { Axes: [var axis, ..], Metrics.Count: > 0 } ? new ParameterChart(sweep, axis) : null;
+        var byParameter =
+            sweep is { Axes: [var axis, ..], Metrics.Count: > 0 } ? new ParameterChart(sweep, axis) : null;
         var limits = Show(byParameter?.Create());
         var grid = Show(GridView.FromConfigurations(sweep));
         var spread = Show(SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings)));
@@ -120,7 +126,7 @@ public sealed class SummaryView
 
         var isWide = sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count() >= WideSpread;
         RenderFragment?[] overviews = isWide ? [spread, grid] : [grid, spread];
-        return [.. charts.Take(2), .. overviews, stresses, .. charts.Skip(2)];
+        return [.. charts.Take(count - 1), .. overviews, stresses, .. charts.Skip(count - 1)];
     }
 
     private static RenderFragment? Show(Chart? chart) =>

@@ -1,0 +1,71 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Html.Sections;
+using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Tests.Bands;
+
+namespace ScenarioGrid.Tests.Reporting.Charts;
+
+/// <summary>Tests the pictures on a bridge whose outflow limit can be too tight and too loose.</summary>
+public class SummaryChartTests
+{
+    private static readonly RunOutcome Bridge = CampaignRuns.RunAllCells(TestCampaigns.Parse(
+        File.ReadAllText(Repository.Path("tests", "cases", "summary", "window.yaml"))));
+
+    [Fact]
+    public void The_trade_off_shows_the_loss_against_the_wait_with_both_limits_and_the_failures()
+    {
+        var chart = Assert.Single(new TradeOffCharts(Arrange(Bridge)).Create());
+
+        var plot = Assert.IsType<CartesianPlot>(Assert.Single(chart.Plots));
+        Assert.Equal(new AxisLimit(13e6, IsUpper: true), plot.Y.Limit);
+        Assert.Equal(new AxisLimit(12 * 3600, IsUpper: true), plot.X.Limit);
+        Assert.Equal([true, false, false, true, true], plot.Series[0].Points.Select(p => p.Colour == ChartColour.Bad));
+    }
+
+    [Fact]
+    public void An_exact_limit_is_marked_between_the_values_that_enclose_it()
+    {
+        var plot = Assert.IsType<CartesianPlot>(new ParameterChart(Arrange(Bridge), axis: 0).Create().Plots[0]);
+
+        var ticks = plot.X.Ticks!.ToDictionary(tick => tick.Label, tick => tick.Value);
+        Assert.InRange(plot.Marks.Single(mark => mark.IsAlert).Value, ticks["$40M"], ticks["$200M"]);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_square_is_green_only_if_the_gate_passes_it(bool isFinished)
+    {
+        var grid = GridView.FromConfigurations(Arrange(SampleOutcome.TwoAxes().Reassess(isFinished)))!;
+
+        var squares = grid.Rows.SelectMany(row => row.Squares);
+        Assert.Equal(isFinished, squares.Any(square => square.Value.Verdict == Verdict.Pass));
+    }
+
+    [Fact]
+    public void The_spread_shows_a_loss_that_the_change_creates_and_links_only_wired_instances()
+    {
+        var sweep = Arrange(Bridge);
+        var today = sweep.Summary.Today!.Cell;
+        static LossByInstance Lose(long cell, string name, double mean) =>
+            new(cell, name, null, name, "loss", mean, mean);
+        LossByInstance[] losses =
+            [Lose(today, "owner", 9), Lose(today, "bridge", 5), Lose(sweep.Reported.Cell, "other", 3)];
+
+        var changed = new PlottedSweep(sweep.Summary with { Losses = losses }, sweep.Reported);
+        var plot = Assert.IsType<SpreadPlot>(SpreadChart.Create(changed, Bridge.Campaign.Instances)!.Plots[0]);
+
+        Assert.Equal("owner", plot.Source!.Name);
+        Assert.Equal(
+            [(5, 0, true), (0, 3, false)], plot.Losses.Select(l => (l.Before!.Value, l.After, l.DependsOnSource)));
+    }
+
+    private static PlottedSweep Arrange(RunOutcome outcome)
+    {
+        var summary = RunSummary.Create(new ReportData(outcome));
+        return new PlottedSweep(summary, summary.Reported!.Configuration);
+    }
+}
