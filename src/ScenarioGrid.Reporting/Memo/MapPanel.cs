@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -38,10 +37,10 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, estimates{(IsInDollars ? " in USD" : "")}{subject}";
+        Caption = $"{_limit.Label}, estimates{subject}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
-        Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
+        Columns = [.. map.Columns.Levels.Select(level => Figures.Compact(_phrases.FormatLevel(map.Columns, level)))];
         Rows = [.. Enumerable.Range(0, RowCount).Select(CreateRow)];
     }
 
@@ -91,8 +90,6 @@ public sealed class MapPanel
     public MemoTable Table =>
         new([new MemoColumn(RowTitle), .. Columns.Select(level => new MemoColumn(level, IsNumeric: true))], Rows);
 
-    private bool IsInDollars => _limit.Unit == Usd.Info || _limit.Unit == UsdPerToken.Info;
-
     private int RowCount => _map.Rows?.Levels.Length ?? 1;
 
     private int TestedRow => _map.Rows?.Tested ?? 0;
@@ -107,7 +104,7 @@ public sealed class MapPanel
     private MemoRow CreateRow(int row)
     {
         var level = _map.Rows is null ? "" : _phrases.FormatLevel(_map.Rows, _map.Rows.Levels[row]);
-        return new MemoRow([level, .. _map.Columns.Levels.Select((_, column) => CreateSquare(row, column))]);
+        return new MemoRow([Figures.Compact(level), .. Columns.Select((_, column) => CreateSquare(row, column))]);
     }
 
     private MemoValue CreateSquare(int row, int column)
@@ -126,7 +123,7 @@ public sealed class MapPanel
             _ => " ?",
         };
         var figure = _limit.FormatSampled(square[_map.Limit]);
-        var text = (IsInDollars ? BookFigures.RemoveSymbol(figure, Usd.Info) : figure) + mark;
+        var text = Figures.Compact(figure) + mark;
         text += IsDecidedByOther(square) ? OtherLimit : "";
         Verdict? colour = _breachedExact.Length == 0 ? verdict : null;
         var isTested = row == TestedRow && column == _map.Columns.Tested;

@@ -11,8 +11,8 @@ namespace ScenarioGrid.Tests.Reporting.Charts;
 /// <summary>Tests the pictures on a bridge whose outflow limit can be too tight and too loose.</summary>
 public class SummaryChartTests
 {
-    private static readonly RunOutcome Bridge = CampaignRuns.RunAllCells(TestCampaigns.Parse(
-        File.ReadAllText(Repository.Path("tests", "cases", "summary", "window.yaml"))));
+    private static readonly RunOutcome Bridge =
+        CampaignRuns.RunAllCells(TestCampaigns.Parse(TestCampaigns.ReadCase("summary/window")));
 
     [Fact]
     public void The_trade_off_shows_the_loss_against_the_wait_with_both_limits_and_the_failures()
