@@ -45,7 +45,6 @@ jobs:
       - name: Follow the pages that are too slow for .ci/nightly
         run: >-
           tests/packages/run.sh
-          docs/reading-a-report.md
           docs/how-to/analyse-in-pandas.md
           docs/how-to/contain-a-bridge-theft.md
           docs/how-to/choose-an-oracle.md

@@ -137,9 +137,6 @@ public sealed record EvaluatedCell(
         .DefaultIfEmpty()
         .Min();
 
-    /// <summary>The number of stress cases passed.</summary>
-    public int PassedCaseCount => StressCases.Count(result => result.IsAccepted);
-
     /// <summary>
     /// Batch residuals of each of <see cref="Objectives"/> (see <see cref="BatchResiduals"/>), or empty if unavailable.
     /// </summary>
@@ -153,10 +150,6 @@ public sealed record EvaluatedCell(
         Objections.FirstOrDefault(result => result.Outcome == outcome)?.Reason is { } reason
             ? reason with { Cell = Index }
             : null;
-
-    /// <summary>Returns the outcome with which a check withholds the pass of a stress case, or null.</summary>
-    public CaseOutcome? FindObjection(string stressCase) =>
-        Objections.FirstOrDefault(result => result.Case.StressCase == stressCase && result.Reason is not null)?.Outcome;
 
     private bool HasObjection(CaseOutcome outcome) => Objections.Any(result => result.Outcome == outcome);
 }

@@ -138,7 +138,7 @@ public sealed class ReportPageTests
         await Expect(screen.Locator("chart-figure:not(:has(svg))")).ToHaveCountAsync(0);
 
         Assert.InRange(await screen.EvaluateAsync<double>("screen => screen.getBoundingClientRect().bottom"), 1, 800);
-        Assert.InRange(await screen.EvaluateAsync<int>("screen => screen.innerText.match(/[a-z]{2,}/gi).length"), 1, 220);
+        Assert.InRange(await screen.EvaluateAsync<int>("s => s.innerText.match(/[a-z]{2,}/gi).length"), 1, 220);
     }
 
     [SkippableFact]
