@@ -79,8 +79,6 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         return targets.Select(target => clause.Replace(TargetToken, target, StringComparison.Ordinal));
     }
 
-    private static bool MovesPrice(ShockSpec shock) => shock.Kind.Shock!.StressInput == WellKnownNames.Ports.LogShift;
-
     private static string DescribeCrisis(CrisisSpec crisis) => $"the crisis {Prose.Quote(crisis.Crisis)} recurs";
 
     private static string AddArticle(string noun) => $"{("aeiou".Contains(noun[0]) ? "an" : "a")} {noun}";

@@ -42,6 +42,11 @@ public class PathTimelineTests
     }
 
     [Fact]
+    public void A_pause_that_outlasts_the_horizon_has_no_duration() => Assert.Contains(
+        "06:00  lender and other: paused until the end of the simulation",
+        Replay(Plan("hourlyLoss: 1M USD", "", horizon: "7h")).Lines);
+
+    [Fact]
     public void An_uneventful_path_is_reported_as_such() => Assert.Equal(
         [
             "     No shock, attack, loss, outage or large price move occurred.",
@@ -111,14 +116,14 @@ public class PathTimelineTests
 
     private static PathTimeline Replay(ScenarioPlan plan) => new(PathRecording.Record(plan, cell: 0, path: 0));
 
-    private static ScenarioPlan Plan(string lender, string stress, string stressTick = "1h")
+    private static ScenarioPlan Plan(string lender, string stress, string stressTick = "1h", string horizon = "2d")
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: story
             paths: 24
             scenario:
-              horizon: 2d
+              horizon: {{horizon}}
               tick: 1h
               stressTick: {{stressTick}}
               instances:
