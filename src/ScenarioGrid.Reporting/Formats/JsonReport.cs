@@ -24,7 +24,6 @@ internal sealed class JsonReport : ReportFormat
     private static Dictionary<string, object?> ListEvidence(ReportData data) => new()
     {
         ["title"] = new SummaryScreen(RunSummary.Create(data)).Title,
-        ["recommendation"] = RecommendationJson.Convert(data),
         ["tailSampling"] = data.Outcome.Evidence.TailSampling,
         ["tickSeconds"] = data.Campaign.Grid.BaseTick,
         ["ticks"] = data.Campaign.Ticks,

@@ -32,6 +32,8 @@ public sealed record RunSummary(
 
     public required double HorizonSeconds { get; init; }
 
+    public required RecommendationSummary Recommendation { get; init; }
+
     /// <summary>The configuration that the headline describes, or null if none has a result.</summary>
     public required ComparedColumn? Reported { get; init; }
 
@@ -69,7 +71,7 @@ public sealed record RunSummary(
     [JsonPropertyName("cells")]
     public required IReadOnlyList<ConfigurationSummary> Configurations { get; init; }
 
-    /// <summary>The recommendation and the evidence, which only report.json adds to the summary.</summary>
+    /// <summary>The title and the evidence, which only report.json adds to the summary.</summary>
     [JsonExtensionData]
     public Dictionary<string, object?>? Evidence { get; init; }
 

@@ -37,6 +37,7 @@ internal sealed class SummaryBuilder(MemoContext context)
             Seed = _campaign.Seed,
             Paths = _campaign.Paths,
             HorizonSeconds = _campaign.Grid.Horizon,
+            Recommendation = new RecommendationSummary(_data),
             Reported = reported,
             Columns = columns,
             Scenario = reported is null ? [] : DescribeScenario(reported.Configuration),

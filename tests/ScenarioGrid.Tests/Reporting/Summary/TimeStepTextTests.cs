@@ -31,8 +31,8 @@ public class TimeStepTextTests
 
     [Theory]
     [InlineData("md", "Each path has 6 ticks of 10 min.")]
-    [InlineData("md", "Warning: perps needs ticks of at most 12 s under stress")]
-    [InlineData("html", "Warning: perps needs ticks of at most 12 s under stress")]
+    [InlineData("md", "perps needs ticks of at most 12 s under stress")]
+    [InlineData("html", "perps needs ticks of at most 12 s under stress")]
     [InlineData("html", "DIFFERS")]
     public void Reports_state_the_grid_its_warnings_and_the_comparison(string format, string expected)
     {
