@@ -19,8 +19,9 @@ public sealed record LimitResult(int Limit, Estimate Estimate, LimitVerdict Outc
     public Verdict Verdict => Outcome.Verdict;
 
     /// <summary>Returns the results that count for the verdict of a cell, starting with the base case.</summary>
-    /// <remarks>It omits medians that meet their limit.</remarks>
-    public static List<LimitResult> List(Campaign campaign, EvaluatedCell cell, CellResult result)
+    /// <remarks>By default, it omits medians that meet their limit.</remarks>
+    public static List<LimitResult> List(
+        Campaign campaign, EvaluatedCell cell, CellResult result, bool hasAllMedians = false)
     {
         IEnumerable<LimitResult> Read(Estimate[] criteria, string? stressCase) =>
             Evaluate(campaign, criteria.Skip(campaign.Objectives.Count))
@@ -35,7 +36,8 @@ public sealed record LimitResult(int Limit, Estimate Estimate, LimitVerdict Outc
         }
 
         var byMedian = cell.StressCases.Where(outcome => outcome.UsesMedians).Select(c => c.Name).ToList<string?>();
-        results.RemoveAll(limit => byMedian.Contains(limit.StressCase) && limit.Verdict == Verdict.Pass);
+        results.RemoveAll(
+            limit => !hasAllMedians && byMedian.Contains(limit.StressCase) && limit.Verdict == Verdict.Pass);
         return results.ConvertAll(limit => byMedian.Contains(limit.StressCase)
             ? limit with { Outcome = limit.Outcome with { UsesMedian = true } }
             : limit);

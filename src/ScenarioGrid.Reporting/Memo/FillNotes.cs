@@ -86,7 +86,8 @@ internal sealed class FillNotes(MemoContext context, ProposedChange change)
         return asset.Proposed.SupplyRoom is < Quantity.None and var room ? today * room / asset.Proposed.Supplied : 0;
     }
 
-    private static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>
+    /// <summary>Returns the simulated debt or other exposure of an instance.</summary>
+    public static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>
         new CaseExposure(plan, cell.Settings).GetLargest([lender]);
 
     /// <summary>Returns true if an instance declares a cap as a term of a book of loans.</summary>

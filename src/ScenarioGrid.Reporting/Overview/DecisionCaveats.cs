@@ -99,7 +99,14 @@ internal sealed class DecisionCaveats(
             {
                 yield return finding.About(limit.Expression, cell.Index).With("value", reported.Limits[index].Value);
             }
+        }
 
+        // The limit that binds is the nearest that holds, or the farthest that is breached.
+        double GetRoom(int index) => summary.Limits[index].ReachedAt is var (axis, value)
+            ? Math.Abs(value - cell.Settings[axis]) * (reported.Limits[index].Mark == Verdict.Fail ? -1 : 1)
+            : 0;
+        foreach (var limit in summary.TightestFirst.OrderBy(GetRoom).Select(index => summary.Limits[index]))
+        {
             if (limit.ReachedAt is var (axis, value))
             {
                 var parameter = summary.Parameters[axis];
@@ -193,7 +200,12 @@ internal sealed class DecisionCaveats(
         var objection = (other.HiddenLoss ?? other.FindReason(CaseOutcome.Conditional)) is { } found
             ? new FindingTemplates(context, summary).Fill(found)
             : null;
-        var reason = objection?.Text ?? ReadingText.Describe(configuration.Reason);
+        var reason = objection?.Text ?? configuration.Reason switch
+        {
+            CellReason.NotChecked => "better objective, not fully checked",
+            CellReason.NotConfirmed => "not confirmed on fresh paths",
+            var known => ReadingText.Describe(known),
+        };
         double? value = null;
         if (configuration.BindingLimit is { } index
             && configuration.Limits[index] is { Mark: not Verdict.Pass } reading)

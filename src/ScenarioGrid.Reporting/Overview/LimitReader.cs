@@ -27,7 +27,7 @@ internal sealed class LimitReader(ReportData data)
     /// <summary>Returns the figures of each limit, starting with that of the scenario.</summary>
     public List<Reading>[] ReadCases(EvaluatedCell cell)
     {
-        var results = LimitResult.List(data.Campaign, cell, data.Results[cell.Index])
+        var results = LimitResult.List(data.Campaign, cell, data.Results[cell.Index], hasAllMedians: true)
             .Where(result => IsTelling(cell, result)).ToLookup(result => result.Limit);
         List<Reading> ReadLimit(int limit)
         {
@@ -41,7 +41,8 @@ internal sealed class LimitReader(ReportData data)
     /// <summary>Returns the worst figure of a limit. If the evaluation was cut short, it can only fail.</summary>
     public Reading FindWorst(EvaluatedCell cell, List<Reading> cases)
     {
-        var worst = cases.OrderBy(reading => reading.Slack).First();
+        var comparable = cases.Where(reading => reading is not { IsMedian: true, Mark: Verdict.Pass or null });
+        var worst = comparable.OrderBy(reading => reading.Slack).First();
         var isExact = worst.Source == ReadingSource.Exact;
         var isConstant = cases.TrueForAll(reading => reading.Value == worst.Value);
         var knownCases = StressCases.Count(stressCase => !isConstant || stressCase.Settings is not null);
@@ -110,7 +111,8 @@ internal sealed class LimitReader(ReportData data)
 
     private Reading Read(LimitResult result)
     {
-        var reading = Read(result.Limit, result.Estimate, result.StressCase);
+        var isMedian = result.Outcome is { UsesMedian: true, IsExact: false };
+        var reading = Read(result.Limit, result.Estimate, result.StressCase) with { IsMedian = isMedian };
         return result.Attack is null || result.Outcome.IsExact
             ? reading
             : reading with { Source = ReadingSource.Tactic };
@@ -143,7 +145,8 @@ internal sealed class LimitReader(ReportData data)
     private IEnumerable<Reading> ReadChecks(EvaluatedCell cell, int limit)
     {
         Reading Create(double value, ReadingSource source, string? stressCase, Verdict mark = Verdict.Undecided) =>
-            Read(limit, Estimate.Unbounded(value, paths: 1), stressCase) with { Source = source, Mark = mark };
+            Read(limit, Estimate.Unbounded(value, paths: 1), stressCase)
+                with { Source = source, Mark = mark, Paths = 0 };
 
         var run = data.Outcome.Evidence;
         var evidence = cell.WithoutInherited is null ? run : run.Inheritance?.Evidence ?? run;

@@ -83,6 +83,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
             : new Reading(value, estimate.Low, estimate.High, ReadingSource.Simulation);
         return reading with
         {
+            Paths = estimate.Paths,
             Mark = verdict?.Verdict,
             Margin = verdict?.Margin ?? 0,
             Share = Spec is { IsUpper: true, Limit: > 0 } ? value / Limit : null,

@@ -40,6 +40,12 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
     /// <summary>The label of the stress case, or null for the scenario.</summary>
     public string? StressCaseLabel { get; init; }
 
+    /// <summary>True if the stress case is judged by medians, which replace tail statistics.</summary>
+    public bool IsMedian { get; init; }
+
+    /// <summary>The number of paths behind the estimate. It is 0 for a figure from a check.</summary>
+    public int Paths { get; init; }
+
     /// <summary>True if stress cases were skipped, so that the worst case may be worse.</summary>
     public bool IsPartial { get; init; }
 

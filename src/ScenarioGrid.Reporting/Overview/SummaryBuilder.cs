@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Reserves;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
@@ -45,7 +46,7 @@ internal sealed class SummaryBuilder(MemoContext context)
             Limits = reported is null ? _reader.Limits : SolveLimits(reported.Configuration, all),
             TightestFirst = [.. Enumerable.Range(0, readings.Count).OrderBy(limit => readings[limit].Slack)],
             Objectives = _objectives,
-            Effects = [.. ListEffects()],
+            Effects = [.. ListEffects(), .. CompareCapacity()],
             Losses = [.. _compared.SelectMany(ListLosses)],
             Configurations = all,
         };
@@ -189,6 +190,22 @@ internal sealed class SummaryBuilder(MemoContext context)
         _data.RankLosses(cell).Where(loss => loss.IsMaterial).Select(loss => new LossByInstance(
             cell.Index, loss.Instance.Name, InstanceLoss.GetChain(loss.Instance), loss.Measure, loss.Type, loss.Mean,
             loss.ExpectedShortfall));
+
+    /// <summary>Returns the business that full caps admit, for a proposal whose gain no book shows.</summary>
+    private ExactEffect[] CompareCapacity()
+    {
+        int[] filled = [.. _campaign.Instances.Index().Where(i => i.Item.FilledCaps.Any()).Select(i => i.Index)];
+        if (ProposedChange.Find(context) is not { Books: [] } change)
+        {
+            return [];
+        }
+
+        double GetTotal(EvaluatedCell cell) => filled.Sum(instance => FillNotes.GetDebt(_data.Plan, cell, instance));
+        var metric = new Metric("capacity", "Positions at full caps", MeasureGoal.CapitalEfficiency, Usd.Info);
+        var effect =
+            new ExactEffect(metric with { IsExact = true }, GetTotal(change.Current), GetTotal(change.Proposal));
+        return Axis.IsSame(effect.Before, effect.After) ? [] : [effect];
+    }
 
     private IEnumerable<ExactEffect> ListEffects()
     {

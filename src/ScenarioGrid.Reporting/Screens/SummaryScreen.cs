@@ -76,7 +76,8 @@ public sealed class SummaryScreen(RunSummary summary)
         {
             var total = summary.Counts.Total;
             FormattableString size = $"{total:N0} configuration{(total == 1 ? "" : "s")}";
-            if (summary.Reported?.Role == CellRole.Recommended)
+            if (summary.Reported
+                is { Role: CellRole.Recommended, Configuration.Objectives: [] or [{ IsInfinite: false }, ..] })
             {
                 size = $"best of {total:N0} tested";
             }

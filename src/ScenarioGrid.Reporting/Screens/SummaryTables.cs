@@ -56,8 +56,12 @@ public static class SummaryTables
         }
 
         table.Add(new MemoColumn("Status"), c => VerdictWords.FromReason(c.Reason).ToMemoValue());
+        var counts = summary.Counts;
+        var hasCounts = shown.Count > 0 && summary.Limits.Count > 0;
+        var tally = new MemoNote(
+            "Counts", $"Pass: {counts.Passing}. Hold so far: {counts.NotChecked}. Undecided: {counts.Undecided}.");
         var title = $"Configurations ({shown.Count} of {summary.Counts.Total})";
-        return new MemoBlock("configurations", title, table.Build(c => c.Cell), []);
+        return new MemoBlock("configurations", title, table.Build(c => c.Cell), hasCounts ? [tally] : []);
     }
 
     /// <summary>Returns each limit in each case, for today's and the reported configuration.</summary>

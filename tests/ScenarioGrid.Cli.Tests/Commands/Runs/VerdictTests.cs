@@ -108,7 +108,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var ended = await ConsoleRun.RunAsync("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
 
-        Assert.Matches("B liquidity +100k USD +20M USD", ended.Expect(ExitCode.LimitViolated).Out);
+        Assert.Matches("B liquidity .100k → .20M", ended.Expect(ExitCode.LimitViolated).Out);
     }
 
     [Fact]

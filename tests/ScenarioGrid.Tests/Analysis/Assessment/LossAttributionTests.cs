@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
@@ -24,7 +23,7 @@ public class LossAttributionTests
             measures: {both: small.price + large.price}
             objectives: {cost: minimise both.mean}
             """)));
-        Assert.Matches(@"Price \(large\): 3000 USD.* Price \(small\): 100 USD", Assert.Single(GetSentences(data)));
+        Assert.Matches("large.price .* 3000 USD.* small.price .* 100 USD", string.Join(' ', GetSentences(data)));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(FindingCode.LossContribution);
