@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Html.Components;
@@ -34,12 +33,13 @@ public sealed class ShownVerdictTests : IDisposable
     }
 
     [Fact]
-    public async Task The_screen_counts_unchecked_configurations_separately()
+    public async Task The_details_count_unchecked_configurations_separately()
     {
-        var screen = (await RunAsync("unchecked-option")).Out;
+        var screen = await RunAsync("unchecked-option");
 
-        Assert.Matches("1 of 3 configurations passes; 2 hold so far", Regex.Replace(screen, @"\s+", " "));
-        Assert.Matches(@"\(current\).* pass\n.* open \(holds so far\)\n.* open \(holds so far\)\n", screen);
+        var details = await ConsoleRun.RunAsync("show", Run, "--details");
+        Assert.DoesNotContain("holds so far", screen.Out, StringComparison.Ordinal);
+        Assert.Contains("Pass: 1. Hold so far: 2.", details.Out, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -89,9 +89,9 @@ public sealed class CampaignExposureTests : IDisposable
 
         string Read(string name) =>
             File.ReadAllText(Directory.GetFiles(_folder["runs"], name, SearchOption.AllDirectories)[0]);
-        Assert.Contains("Attack route", run.Expect(ExitCode.Ok).Out);
+        Assert.Contains("Still at risk", run.Expect(ExitCode.Ok).Out);
         Assert.All(["summary.md", "report.html"], name => Assert.Contains("bridge: signers", Read(name)));
-        Assert.Contains("Worst stress", Read("summary.md"));
+        Assert.Contains("Limits by case", Read("summary.md"));
         var expected = (await ReadJsonAsync())["current"]!["routes"]!;
         var reported = JsonNode.Parse(Read("report.json"))!["exposure"]![0]!["routes"]!;
         Assert.Equal(expected.ToJsonString(), reported.ToJsonString());

@@ -68,7 +68,7 @@ public class LargeCampaignTests
         var peak = MeasurePeakMemoryAsync(child);
         var ended = (await child.WaitForExitAsync(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
 
-        Assert.Contains($"big  {grid.Count}/{grid.Count} cells", ended.Out, StringComparison.Ordinal);
+        Assert.Contains($"big  {grid.Count}/{grid.Count} configurations", ended.Out, StringComparison.Ordinal);
         Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
         Assert.Contains($" in cell {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
         Assert.Contains(

@@ -159,7 +159,7 @@ public class RemoteCommandTests(SmallRun run)
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
         var details = (await RunOnAsync(cluster, [.. show, "--details"])).Expect(ExitCode.Ok);
-        Assert.Contains("cell 8 failed", details.Out, StringComparison.Ordinal);
+        Assert.Contains("configuration 8 failed", details.Out, StringComparison.Ordinal);
 
         Assert.Equal("small-01: 2 configurations will be recomputed",
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
@@ -319,9 +319,9 @@ public class RemoteCommandTests(SmallRun run)
         (await ConsoleRun.RunAsync("resume", runs["small-01"])).Expect(ExitCode.Ok);
         var after = await RunOnAsync(cluster, "show", "small-01", "--runs", runs.Path);
 
-        Assert.Contains("Incomplete", before.Out, StringComparison.Ordinal);
+        Assert.Contains("INCOMPLETE", before.Out, StringComparison.Ordinal);
         Assert.Contains("scenariogrid resume", before.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("Incomplete", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("INCOMPLETE", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
     }
 
     private async Task<FakeCluster> StartFinishedAsync(string id = "small-01")

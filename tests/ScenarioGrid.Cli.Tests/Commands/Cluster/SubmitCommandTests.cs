@@ -67,7 +67,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.WithFailed(3));
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
-        Assert.Contains("First error: NOT_FINITE: injected by the test", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("be computed: NOT_FINITE", ended.Out, StringComparison.Ordinal);
         var details = await ConsoleRun.RunAsync("show", folder["small-01"], "--details");
         Assert.Contains($"scenariogrid trace {folder["small-01"]} --cell 3", details.Out, StringComparison.Ordinal);
     }

@@ -66,15 +66,14 @@ public class RunCommandTests(SmallRun run)
         using var folder = new TempFolder();
         var file = Repository.Path("tests", "cases", "no-data.yaml");
         var ended = (await ConsoleRun.RunAsync("run", file, "--runs", folder.Path)).Expect(ExitCode.Undecided);
-        Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" no data ", StringComparison.Ordinal)
-            && l.EndsWith("  open (undecided)", StringComparison.Ordinal)));
+        Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" not observed ?", StringComparison.Ordinal)));
         var details = await ConsoleRun.RunAsync("show", "nodata-01", "--runs", folder.Path, "--details");
         Assert.Contains(details.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
             && l.Contains(" 0 USD ", StringComparison.Ordinal));
         var listed = (await ConsoleRun.RunAsync("list", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("? Undecided", listed.Out, StringComparison.Ordinal);
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));
-        Assert.Contains("did not occur on any path", report, StringComparison.Ordinal);
+        Assert.Contains("No path shows", report, StringComparison.Ordinal);
         (await ConsoleRun.RunAsync("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(ExitCode.Ok);
     }
 
@@ -130,7 +129,7 @@ public class RunCommandTests(SmallRun run)
         var ended = (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", folder.Path, "--cells", "twap.window=5m",
             "--set", "objectives={}", "--set", "limits=[pool.volume.mean > 1B USD]")).Expect(ExitCode.LimitViolated);
         var line = ended.OutLines.Single(l => l.StartsWith("Volume, mean ", StringComparison.Ordinal));
-        Assert.EndsWith("> 1B USD  fail", line, StringComparison.Ordinal);
+        Assert.Matches("✗ +> .1B .* beyond$", line);
     }
 
     [Theory]
