@@ -21,7 +21,8 @@ internal static class FanChart
         var recorded = data.Outcome.Series.Where(series => series.Cell == cell).ToList();
         var limitedNames = data.Campaign.Limits.Select(limit => data.Campaign.Measures[limit.Measure].Name);
         var limited = recorded.FindAll(series => limitedNames.Contains(series.Measure));
-        var changingFirst = (limited.Count > 0 ? limited : recorded).OrderBy(s => s.Quantiles[^1].Distinct().Count() == 1);
+        var changingFirst = (limited.Count > 0 ? limited : recorded)
+            .OrderBy(s => s.Quantiles[^1].Distinct().Count() == 1);
         var plots = changingFirst.Select(series => CreatePlot(data, series));
         return recorded.Count == 0 ? null : new Chart($"over-time-{cell}", title, GetCaption(data), [.. plots]);
     }
@@ -49,8 +50,8 @@ internal static class FanChart
         ChartPoint[] median = [.. series.Seconds.Zip(series.Quantiles[Median], (x, value) => new ChartPoint(x, value))];
         ChartSeries CreateBand(string label, int level)
         {
-            var points = median.Select(
-                (point, i) => point with { Low = series.Quantiles[level][i], High = series.Quantiles[^(level + 1)][i] });
+            var points = median.Select((point, i) =>
+                point with { Low = series.Quantiles[level][i], High = series.Quantiles[^(level + 1)][i] });
             return new ChartSeries(label, SeriesStyle.Band, ChartColour.Accent, [.. points]);
         }
 

@@ -12,7 +12,8 @@ internal static class ParallelChart
     {
         var sample = sweep.GetSample();
         var parameters = sweep.Summary.Parameters.Select((parameter, axis) => CreateColumn(parameter, axis, sample));
-        var figures = sweep.Metrics.Take(MaxMetrics).Select(m => new Column(m.CreateAxis(sample), c => m.Read(c).Value));
+        var figures = sweep.Metrics.Take(MaxMetrics)
+            .Select(m => new Column(m.CreateAxis(sample), c => m.Read(c).Value));
         Column[] columns = [.. parameters, .. figures];
         var lines = sample.Select(c => new ParallelLine(
             [.. columns.Select(column => column.Place(c))], PlottedSweep.GetColour(c), c == sweep.Reported,

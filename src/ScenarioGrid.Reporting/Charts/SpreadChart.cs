@@ -47,7 +47,8 @@ internal static class SpreadChart
         var type = plot.Losses.DistinctBy(loss => loss.Type).Count() == 1 ? plot.Losses[0].Type : "losses";
         var change = today is null ? "" : $", today → {sweep.FindRole(sweep.Reported.Cell)?.ToLowerInvariant()}";
         var scope = others.Count > MaxLosses ? $" Largest {MaxLosses} of {others.Count}." : "";
-        return new Chart("spread", "Where the loss spreads", $"Mean {type}{change}. Losses can overlap.{scope}", [plot]);
+        return new Chart(
+            "spread", "Where the loss spreads", $"Mean {type}{change}. Losses can overlap.{scope}", [plot]);
     }
 
     private static string Format(double dollars) => Figures.Compact(Figures.FormatSampled(dollars, Usd.Info));

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Components;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
@@ -13,10 +14,11 @@ public sealed class SummaryView
     internal const int MaxStresses = 5;
 
     private const int MaxObjectives = 2;
-    private const int MaxHeadlineLength = 95;
+    private const int MaxLimitsBesideThreePictures = 4;
+    private const int MaxHeadlineLength = 108;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
-    private const int FindingsLength = 300;
+    private const int FindingsLength = 230;
 
     /// <summary>The number of losing instances from which their picture precedes the configurations.</summary>
     private const int WideSpread = 3;
@@ -24,12 +26,19 @@ public sealed class SummaryView
     internal SummaryView(ReportData data, SummaryScreen screen, PlottedSweep? sweep)
     {
         Screen = screen;
-        Rows = [.. screen.Rows.Take(screen.Summary.Limits.Count + MaxObjectives)];
+
+        // Another statistic of a limited measure is left out, unless it guided the choice.
+        var limits = screen.Summary.Limits;
+        var isChosen = screen.Summary.Reported?.Role == CellRole.Recommended;
+        bool IsNeeded(Metric metric) => metric.Limit is not null || (isChosen && metric.IsHigherBetter is not null)
+            || limits.All(limit => limit.ShortLabel != metric.ShortLabel);
+        Rows = [.. screen.Rows.Where(row => IsNeeded(row.Metric)).Take(limits.Count + MaxObjectives)];
         if (sweep is not null)
         {
             // A stress map needs half of the width.
-            var pictures = ListPictures(data, sweep).OfType<RenderFragment>().ToList();
-            var count = IsSingle(sweep) && data.Outcome.Map is not null ? 2 : 3;
+            var hasMap = IsSingle(sweep) && data.Outcome.Map is not null;
+            var count = hasMap || limits.Count > MaxLimitsBesideThreePictures ? 2 : 3;
+            var pictures = ListPictures(data, sweep, count).OfType<RenderFragment>().ToList();
             Pictures = [.. pictures.Take(count)];
             FurtherPictures = [.. pictures.Skip(count)];
         }
@@ -62,11 +71,15 @@ public sealed class SummaryView
     {
         get
         {
+            // Open questions and warnings are shown even if they exceed the room.
+            string[] urgent = [ReadingText.GetLabel(FindingTopic.Open), ReadingText.GetLabel(FindingTopic.Warning)];
+            int CountRequired(LabelledRow row) => urgent.Contains(row.Label) ? Math.Min(row.Items.Count, 3) : 1;
             var rows = Screen.Findings;
-            var room = FindingsLength - rows.Sum(row => row.Items[0].Text.Length);
+            var required = rows.SelectMany(row => row.Items.Take(CountRequired(row)));
+            var room = FindingsLength - required.Sum(item => item.Text.Length);
             foreach (var row in rows)
             {
-                var count = 1;
+                var count = CountRequired(row);
                 while (count < row.Items.Count && row.Items[count].Text.Length <= room)
                 {
                     room -= row.Items[count].Text.Length;
@@ -88,12 +101,12 @@ public sealed class SummaryView
         sweep.Summary.Reported?.Role is CellRole.Proposed or CellRole.Scenario || sweep.All.Count == 1;
 
     /// <summary>Returns the pictures, most important first. Those that do not apply are null.</summary>
-    private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep)
+    private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep, int count)
     {
-        var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show);
-        var limits = Show(sweep is { Axes: [var axis, ..], Metrics.Count: > 0 }
-            ? new ParameterChart(sweep, axis).Create()
-            : null);
+        var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show).ToList();
+        var byParameter =
+            sweep is { Axes: [var axis, ..], Metrics.Count: > 0 } ? new ParameterChart(sweep, axis) : null;
+        var limits = Show(byParameter?.Create());
         var grid = Show(GridView.FromConfigurations(sweep));
         var spread = Show(SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings)));
         var stresses = data.Outcome.Map is { } map
@@ -106,9 +119,14 @@ public sealed class SummaryView
         }
 
         var charts = tradeOffs.Append(limits).ToList();
+        if (tradeOffs.Count == 0 && sweep.Metrics.Skip(1).FirstOrDefault(m => m.Metric.Limit is null) is { } objective)
+        {
+            charts.Add(Show(byParameter?.Create(objective)));
+        }
+
         var isWide = sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count() >= WideSpread;
         RenderFragment?[] overviews = isWide ? [spread, grid] : [grid, spread];
-        return [.. charts.Take(2), .. overviews, stresses, .. charts.Skip(2)];
+        return [.. charts.Take(count - 1), .. overviews, stresses, .. charts.Skip(count - 1)];
     }
 
     private static RenderFragment? Show(Chart? chart) =>
