@@ -48,10 +48,10 @@ internal sealed record CliResult(int Exit, string Out, string Error)
 {
     public string[] OutLines => Out.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>The lines of a decision memo, without those that contain the name or the folder of the run.</summary>
-    public string[] MemoLines =>
+    /// <summary>The lines of a summary, without those that contain the name or the folder of the run.</summary>
+    public string[] SummaryLines =>
     [
-        .. OutLines.SkipWhile(line => !line.Contains(" paths, horizon ", StringComparison.Ordinal)).Skip(1)
+        .. OutLines.SkipWhile(line => !line.Contains(" paths · ", StringComparison.Ordinal))
             .Where(line => !line.Contains(" scenariogrid run ", StringComparison.Ordinal))
             .Where(line => !line.Contains(" scenariogrid resume ", StringComparison.Ordinal))
             .Where(line => !line.Contains(" scenariogrid show ", StringComparison.Ordinal)),

@@ -46,8 +46,8 @@ public class SubmitCommandTests(SmallRun run)
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         Assert.Equal("small-01", ended.OutLines[0]);
-        Assert.NotEmpty(ended.MemoLines);
-        Assert.Equal(run.Result.MemoLines, ended.MemoLines);
+        Assert.NotEmpty(ended.SummaryLines);
+        Assert.Equal(run.Result.SummaryLines, ended.MemoLines);
         Assert.Contains("small-01 completed in 60 s: 12/12 configurations, 0 failed", ended.Error,
             StringComparison.Ordinal);
         AssertSameCells(run.Run, folder["small-01"]);
@@ -138,7 +138,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service["small-01"].Complete(small.Results);
         var shown = (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
             .Expect(ExitCode.Ok);
-        Assert.Equal(run.Result.MemoLines, shown.MemoLines);
+        Assert.Equal(run.Result.SummaryLines, shown.MemoLines);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
     }

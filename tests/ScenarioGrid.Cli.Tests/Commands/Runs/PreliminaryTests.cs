@@ -34,7 +34,7 @@ public sealed class PreliminaryTests : IDisposable
         var ended = await ConsoleRun.RunAsync("run", Campaign, "--runs", _folder.Path, "--paths", paths);
 
         var early = ended.ErrorLines.TakeWhile(line => !line.StartsWith("checking", StringComparison.Ordinal));
-        Assert.Equal(2, early.Count(line => line.EndsWith("limit < 50 %", StringComparison.Ordinal)));
+        Assert.Equal(2, early.Count(line => line.EndsWith("limit 50%", StringComparison.Ordinal)));
         Assert.DoesNotMatch("(?i)pass|adopt", ended.Error);
     }
 
@@ -47,8 +47,8 @@ public sealed class PreliminaryTests : IDisposable
         run.Add(CellRunner.Run(new ScenarioPlan(campaign), campaign.FirstCells));
         run.Work.Begin("tactics");
 
-        Assert.Matches("(?s)Preliminary.*current.*50 %.*proposal", await site.Client.GetStringAsync("/runs/early"));
-        const string Pass = "(?im)(\u2713|,|>| ) ?(pass|adopt)(:|<|$)";
+        Assert.Matches("(?s)Preliminary.*current.*50%.*proposal", await site.Client.GetStringAsync("/runs/early"));
+        const string Pass = "(?im)(\u2713|,|>| ) ?(pass|passes)(:|<|  |$)";
         Assert.Contains("phase: tactics", await site.Client.GetStringAsync("/runs/early"), StringComparison.Ordinal);
         var html = await site.Client.GetStringAsync("/runs/early/report");
         Assert.Contains("not yet checked", html, StringComparison.Ordinal);
