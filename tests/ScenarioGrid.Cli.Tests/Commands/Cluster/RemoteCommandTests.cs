@@ -159,13 +159,13 @@ public class RemoteCommandTests(SmallRun run)
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
         var details = (await RunOnAsync(cluster, [.. show, "--details"])).Expect(ExitCode.Ok);
-        Assert.Contains("cell 8 failed", details.Out, StringComparison.Ordinal);
+        Assert.Contains("configuration 8 failed", details.Out, StringComparison.Ordinal);
 
         Assert.Equal("small-01: 2 configurations will be recomputed",
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
         campaign.AddResults(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);
-        Assert.Equal(run.Result.MemoLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).MemoLines);
+        Assert.Equal(run.Result.SummaryLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).MemoLines);
         var part = Path.Combine("cells", "part-0.parquet");
         Assert.Equal(
             await File.ReadAllBytesAsync(Path.Combine(run.Run, part)),
@@ -319,9 +319,9 @@ public class RemoteCommandTests(SmallRun run)
         (await ConsoleRun.RunAsync("resume", runs["small-01"])).Expect(ExitCode.Ok);
         var after = await RunOnAsync(cluster, "show", "small-01", "--runs", runs.Path);
 
-        Assert.Contains("Incomplete", before.Out, StringComparison.Ordinal);
+        Assert.Contains("INCOMPLETE", before.Out, StringComparison.Ordinal);
         Assert.Contains("scenariogrid resume", before.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("Incomplete", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("INCOMPLETE", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
     }
 
     private async Task<FakeCluster> StartFinishedAsync(string id = "small-01")

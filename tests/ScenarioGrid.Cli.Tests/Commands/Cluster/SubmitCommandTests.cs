@@ -46,8 +46,8 @@ public class SubmitCommandTests(SmallRun run)
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
 
         Assert.Equal("small-01", ended.OutLines[0]);
-        Assert.NotEmpty(ended.MemoLines);
-        Assert.Equal(run.Result.MemoLines, ended.MemoLines);
+        Assert.NotEmpty(ended.SummaryLines);
+        Assert.Equal(run.Result.SummaryLines, ended.MemoLines);
         Assert.Contains("small-01 completed in 60 s: 12/12 configurations, 0 failed", ended.Error,
             StringComparison.Ordinal);
         AssertSameCells(run.Run, folder["small-01"]);
@@ -67,7 +67,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service.OnSubmit = s => FakeCampaign.Completed(s, small.WithFailed(3));
         using var folder = new TempFolder();
         var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Failed);
-        Assert.Contains("First error: NOT_FINITE: injected by the test", ended.Out, StringComparison.Ordinal);
+        Assert.Contains("be computed: NOT_FINITE", ended.Out, StringComparison.Ordinal);
         var details = await ConsoleRun.RunAsync("show", folder["small-01"], "--details");
         Assert.Contains($"scenariogrid trace {folder["small-01"]} --cell 3", details.Out, StringComparison.Ordinal);
     }
@@ -138,7 +138,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service["small-01"].Complete(small.Results);
         var shown = (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
             .Expect(ExitCode.Ok);
-        Assert.Equal(run.Result.MemoLines, shown.MemoLines);
+        Assert.Equal(run.Result.SummaryLines, shown.MemoLines);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
     }
