@@ -17,7 +17,7 @@ internal static class ShowCommand
         var noColor = CommonOptions.NoColor();
         var details = new Option<bool>("--details")
         {
-            Description = "Print the whole memo and its appendix, including the Pareto frontier",
+            Description = "Also print the configurations, the stress cases, all findings and the evidence",
         };
         var command = new Command("show", "Show the verdict and recommendation of a run.\n\n"
             + "Example: scenariogrid show oracle-window-01" + ClusterOption.RunHelp);

@@ -112,7 +112,7 @@ public sealed class StressMapTests
     {
         var map = await DescribeAsync("eth.price.p50 > 800 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Equal(Verdict.Pass, GetSquare(map, "15 %").Verdict);
+        Assert.Equal(Verdict.Pass, GetSquare(map, "15%").Verdict);
         Assert.Equal(Verdict.Fail, map.Rows[0].Values.Single(value => value.IsTested).Verdict);
     }
 
@@ -148,8 +148,8 @@ public sealed class StressMapTests
         var map = await DescribeAsync(
             "eth.price.p50 > 650 USD, bridge.quorumLoss < 1M USD", $"{Crash}, size: -30 %}}", Bridge);
 
-        Assert.Contains("✗", GetSquare(map, "40 %").Text);
-        Assert.DoesNotContain("✗", GetSquare(map, "30 %").Text);
+        Assert.Contains("✗", GetSquare(map, "40%").Text);
+        Assert.DoesNotContain("✗", GetSquare(map, "30%").Text);
     }
 
     [Theory]
@@ -163,7 +163,7 @@ public sealed class StressMapTests
 
         var tested = Assert.Single(GetSquares(map), square => square.IsTested);
         Assert.Matches(@"^\[[^U]+\]$", tested.Text);
-        Assert.EndsWith("in USD", map.Caption, StringComparison.Ordinal);
+        Assert.Contains("$", tested.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -182,7 +182,7 @@ public sealed class StressMapTests
     {
         var map = await DescribeAsync("eth.price.p50 < 750 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Equal(Verdict.Fail, GetSquare(map, "20 %").Verdict);
+        Assert.Equal(Verdict.Fail, GetSquare(map, "20%").Verdict);
     }
 
     [Theory]
