@@ -90,7 +90,7 @@ exec 3<ui-output
 read -r -t 120 login_url <&3 || fail "ui printed no URL: $(cat ui-errors)"
 quietly get "$login_url"
 quietly get "${login_url%%/\?*}/runs/first/report"
-expect_output 'id="verdict"'
+expect_output 'id="summary"'
 expect_own_runtime "$ui"
 kill "$ui"
 wait "$ui" || true

@@ -195,8 +195,8 @@ open_every_page() {
 fingerprint() {
   api ada /campaigns/large | jq -ec '[.state, .done, .resultHash] | select(.[2] != null)'
   api bob /campaigns/small | jq -ec '[.state, .done, .resultHash] | select(.[2] != null)'
-  page ada /runs/large/report | grep -c 'id="verdict"'
-  page bob /runs/small/report | grep -c 'id="verdict"'
+  page ada /runs/large/report | grep -c 'id="summary"'
+  page bob /runs/small/report | grep -c 'id="summary"'
   page ada '/compare?a=large&b=small' | sha256sum
 }
 

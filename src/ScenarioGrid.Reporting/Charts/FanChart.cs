@@ -67,9 +67,10 @@ internal static class FanChart
     private static IEnumerable<AxisMark> ListOnsets(ReportData data, MeasureSpec? measure)
     {
         var campaign = data.Campaign;
+        var cases = measure is null ? campaign.NamedCases : [campaign.NamedCases[measure.Case]];
         var attacks = campaign.Instances.Where(instance => instance.Time is not null).Select(attack => attack.Name);
         var names = campaign.Shocks.Select(shock => shock.Name).Concat(attacks)
-            .Where(name => measure is null || campaign.NamedCases[measure.Case].Includes(name));
+            .Where(name => cases.All(named => named.Includes(name)));
         var onsets = names.GroupBy(name => data.Stress.Of(name).Onset).Where(at => at.Key <= campaign.Grid.Horizon);
         return onsets.Select(at => new AxisMark(at.Key, at.First() + (at.Count() > 1 ? $" +{at.Count() - 1}" : "")));
     }

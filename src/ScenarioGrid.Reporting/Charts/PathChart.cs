@@ -25,7 +25,7 @@ public static class PathChart
 
         var losses = new CartesianPlot(time, ChartAxis.Create("Loss", Usd.Info, []), ListLosses(path));
         yield return new Chart(
-            "losses", "Cumulative losses", "Without changes in the value of holdings, and liquidation penalties.",
+            "losses", "Cumulative losses", "Without changes in the value of holdings or liquidation penalties.",
             [losses with { Marks = marks, HasLegend = true }]);
     }
 

@@ -69,7 +69,7 @@ public class EditorPageTests
         await ReplaceAsync(page, "[^]*", BookCampaign.Text);
         await Browser.ClickMovingButtonAsync(page, "Run all checks");
         await Expect(page).ToHaveURLAsync(new Regex("/runs/book-01$"));
-        await Expect(page.FrameLocator("iframe").Locator("#input-data")).ToContainTextAsync("200M USD");
+        await Expect(page.FrameLocator("iframe").Locator("#inputs")).ToContainTextAsync("200M USD");
     }
 
     /// <summary>Replaces the first match in the editor, and leaves the cursor after the new text.</summary>

@@ -21,10 +21,8 @@ public sealed partial class PathPagesTests
         await Expect(page.Locator(".timeline")).ToContainTextAsync("price jump on eth");
         await Expect(page.Locator("chart-figure svg path").Nth(10)).ToBeAttachedAsync();
 
-        var tableToggle = page.Locator("figure summary");
-        await tableToggle.ClickAsync();
-        await Expect(page.Locator("figure tbody tr").Nth(50)).ToBeAttachedAsync();
-        await tableToggle.ClickAsync();
+        await page.Locator("[data-chart=price] .plot").HoverAsync();
+        await Expect(page.Locator("[data-chart=price] .tip")).ToContainTextAsync("Price: $");
         await _site.AssertHealthyAsync(page, $"path-{width}-{scheme}");
 
         var pathField = page.Locator("input[name=path]");

@@ -36,7 +36,7 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
         Assert.Contains("2 of 2 runs", await client.GetStringAsync("/"), StringComparison.Ordinal);
         Assert.Contains("1 of 2 runs", await client.GetStringAsync("/?text=SECO"), StringComparison.Ordinal);
         Assert.Contains("0 of 2 runs", await client.GetStringAsync("/?state=running"), StringComparison.Ordinal);
-        Assert.Contains("id=\"verdict\"", await client.GetStringAsync("/runs/first/report"), StringComparison.Ordinal);
+        Assert.Contains("id=\"summary\"", await client.GetStringAsync("/runs/first/report"), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/runs/third")).StatusCode);
         Assert.Equal(HttpStatusCode.NotFound, (await client.GetAsync("/what-if?source=run/third")).StatusCode);
     }

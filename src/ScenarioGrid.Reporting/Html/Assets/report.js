@@ -82,7 +82,9 @@
     } else if (axis.ticks) {
       option.axisLabel.customValues = axis.ticks.map(tick => place(tick.value));
       option.axisLabel.formatter = value => axis.ticks.find(tick => place(tick.value) === value)?.label ?? '';
-    } else if (axis.scale !== 'date') {
+    } else if (axis.scale === 'date') {
+      option.axisLabel.formatter = { day: '{d} {MMM}' };
+    } else {
       option.axisLabel.formatter = value => formatValue(value === end ? Infinity : value, axis.unit);
       option.axisLabel.showMaxLabel = end === undefined ? undefined : true;
     }
@@ -272,10 +274,11 @@
     const names = plot.series.filter(series => series.isLabelled && series.colour !== 'faint')
       .map(series => measureText(series.name, 600) + 16);
     const right = Math.max(16, ...names.filter(nameWidth => width - nameWidth > 360));
+    const left = plot.x.scale === 'date' ? 60 : 2; // The charts of a monitor share their time axis.
     const bottom = (plot.hasLegend ? 24 : 0) + (plot.x.name ? 18 : 0);
     const textStyle = { color: colours.muted, fontSize };
     view.setOption({
-      grid: { left: 2, right, top: top + 33, bottom: bottom + 2, outerBoundsMode: 'same' },
+      grid: { left, right, top: top + 33, bottom: bottom + 2, outerBoundsMode: 'same' },
       legend: { show: plot.hasLegend, type: 'scroll', bottom: 0, itemHeight: 9, textStyle, pageTextStyle: textStyle },
       tooltip: points.some(point => point.tooltip)
         ? {}

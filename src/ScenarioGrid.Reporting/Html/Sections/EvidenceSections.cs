@@ -34,7 +34,7 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         [
             name,
             Figures.Format(loss.LowestLevel, Fraction.Info, curve.FullService),
-            Figures.Format(loss.DegradedSeconds, Second.Info),
+            double.IsFinite(loss.DegradedSeconds) ? Figures.Format(loss.DegradedSeconds, Second.Info) : "never ends",
             double.IsFinite(loss.RecoverySeconds) ? Figures.Format(loss.RecoverySeconds, Second.Info) : "not recovered",
         ];
 

@@ -124,6 +124,11 @@ public sealed class SummaryView
             charts.Add(Show(byParameter?.Create(objective)));
         }
 
+        if (byParameter is null && tradeOffs.Count == 0)
+        {
+            charts.Add(Show(ParallelChart.Create(sweep)));
+        }
+
         var isWide = sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count() >= WideSpread;
         RenderFragment?[] overviews = isWide ? [spread, grid] : [grid, spread];
         return [.. charts.Take(count - 1), .. overviews, stresses, .. charts.Skip(count - 1)];
