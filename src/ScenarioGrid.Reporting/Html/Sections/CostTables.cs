@@ -36,7 +36,13 @@ internal static class CostTables
             new("Mean costs", ["Cost", "Today", "After the change", "Difference", "95 % interval"], lines),
             new("The change and its parts", ["Change", "Net benefit", "95 % interval"], changes),
         ];
-        return new MemoBlock("costs", "Costs and benefits", tables, [.. GetPresentValue(data, total.NetBenefit)]);
+        MemoNote[] notes =
+        [
+            new("Costs added", Figures.FormatDollars(total.AddedCosts)),
+            new("Costs avoided", Figures.FormatDollars(total.Savings)),
+            .. GetPresentValue(data, total.NetBenefit),
+        ];
+        return new MemoBlock("costs", "Costs and benefits", tables, notes);
     }
 
     private static string[] Format(Estimate change) =>
