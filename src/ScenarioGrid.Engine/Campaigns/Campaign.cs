@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;

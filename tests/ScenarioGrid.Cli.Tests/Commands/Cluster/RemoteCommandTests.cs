@@ -165,7 +165,7 @@ public class RemoteCommandTests(SmallRun run)
             Assert.Single((await RunOnAsync(cluster, "retry", "small-01")).Expect(ExitCode.Ok).OutLines));
         campaign.AddResults(small.Results.Where(r => r.Cell is 3 or 8));
         campaign.Complete(small.Results);
-        Assert.Equal(run.Result.SummaryLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).MemoLines);
+        Assert.Equal(run.Result.SummaryLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).SummaryLines);
         var part = Path.Combine("cells", "part-0.parquet");
         Assert.Equal(
             await File.ReadAllBytesAsync(Path.Combine(run.Run, part)),

@@ -134,7 +134,7 @@ public class RemoteFailureTests(SmallRun run)
         (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok);
         campaign.AddResults(small.Results);
         campaign.Complete(small.Results);
-        Assert.Equal(run.Result.SummaryLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).MemoLines);
+        Assert.Equal(run.Result.SummaryLines, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).SummaryLines);
     }
 
     [Fact]

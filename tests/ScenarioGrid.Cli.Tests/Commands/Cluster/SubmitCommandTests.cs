@@ -47,7 +47,7 @@ public class SubmitCommandTests(SmallRun run)
 
         Assert.Equal("small-01", ended.OutLines[0]);
         Assert.NotEmpty(ended.SummaryLines);
-        Assert.Equal(run.Result.SummaryLines, ended.MemoLines);
+        Assert.Equal(run.Result.SummaryLines, ended.SummaryLines);
         Assert.Contains("small-01 completed in 60 s: 12/12 configurations, 0 failed", ended.Error,
             StringComparison.Ordinal);
         AssertSameCells(run.Run, folder["small-01"]);
@@ -138,7 +138,7 @@ public class SubmitCommandTests(SmallRun run)
         cluster.Service["small-01"].Complete(small.Results);
         var shown = (await ConsoleRun.RunAsync("show", "small-01", "-c", cluster.Address, "--runs", folder.Path))
             .Expect(ExitCode.Ok);
-        Assert.Equal(run.Result.SummaryLines, shown.MemoLines);
+        Assert.Equal(run.Result.SummaryLines, shown.SummaryLines);
         AssertSameCells(run.Run, folder["small-01"]);
         Assert.False(Directory.Exists(Path.Combine(folder["small-01"], "journal")));
     }
