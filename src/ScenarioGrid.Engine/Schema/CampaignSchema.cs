@@ -86,6 +86,7 @@ public sealed partial class CampaignSchema
             ("current", Current()),
             ("change", StepLimits()),
             ("labels", Labels()),
+            (GoalBinder.Key, Goals()),
             ("measures", MapOf(Pattern(Sum, "Sum of measures on each path: vaults.badDebt + bridge.stolen"))),
             ("costs", MapOf(Pattern(Sum, "Cost in USD, such as vaults.badDebt or 8 %/yr * fund.capital. The measure "
                 + "'totalCost' is the total of all entries."))),
@@ -93,7 +94,7 @@ public sealed partial class CampaignSchema
             ("limits", List(
                 Pattern($@"{NameOrGroup}\.[^ <>]+{InCase} (<|<=|>|>=) .+", "instance.measure.statistic < limit"))),
             (StoredMeasures.Key, List(Pattern($@"{NameOrGroup}(\.[^ ]+)?",
-                "A measure to store besides those that the verdict and the memo need, such as pool-*.volume."))),
+                "A measure to store besides those that the verdict and the report need, such as pool-*.volume."))),
         ]);
         root["required"] = StringArray(["version", "campaign", "paths", "scenario"]);
         root["if"] = WithProperty(IncludedFiles.Key, false);

@@ -4,7 +4,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Engine.Statistics;
-using static ScenarioGrid.Reporting.Formats.JsonValues;
+using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -36,7 +36,7 @@ public static class AssessmentJson
     }
 
     /// <summary>Converts a check of the time step. A number that is not finite becomes null.</summary>
-    private static JsonObject ToJson(TimeStepCheck check) => new()
+    internal static JsonObject ToJson(TimeStepCheck check) => new()
     {
         ["fineTick"] = check.Tick,
         ["fineStressTick"] = check.StressTick,

@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -38,10 +37,10 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, base-case estimates{(IsInDollars ? " in USD" : "")}{subject}";
+        Caption = $"{_limit.Label}, estimates{subject}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
-        Columns = [.. map.Columns.Levels.Select(level => _phrases.FormatLevel(map.Columns, level))];
+        Columns = [.. map.Columns.Levels.Select(level => Figures.Compact(_phrases.FormatLevel(map.Columns, level)))];
         Rows = [.. Enumerable.Range(0, RowCount).Select(CreateRow)];
     }
 
@@ -59,6 +58,19 @@ public sealed class MapPanel
 
     /// <summary>The rows, each with its level followed by its squares. The tested square is in brackets.</summary>
     public IReadOnlyList<MemoRow> Rows { get; }
+
+    /// <summary>The notice of exact limits that the tested square breaches, or null.</summary>
+    /// <remarks>The squares then have no colour, and their marks cover only the other limits.</remarks>
+    public string? Banner
+    {
+        get
+        {
+            var labels = _breachedExact.Select(limit => MeasureLabels.Get(_campaign, _campaign.Limits[limit].Measure));
+            return _breachedExact.Length == 0
+                ? null
+                : $"{Over} Breached before any simulation: {Prose.List(labels)}. The map shows only the other limits.";
+        }
+    }
 
     /// <summary>The explanation of the marks, and of what the map leaves out.</summary>
     public string Legend
@@ -78,80 +90,21 @@ public sealed class MapPanel
     public MemoTable Table =>
         new([new MemoColumn(RowTitle), .. Columns.Select(level => new MemoColumn(level, IsNumeric: true))], Rows);
 
-    /// <summary>True if the estimates of the tested square meet the simulated limits.</summary>
-    internal bool HoldsAsTested => !Breaks(TestedRow, _map.Columns.Tested);
-
-    /// <summary>True if the tested square does not meet a limit on an exact figure.</summary>
-    internal bool BreachesExactLimit => _breachedExact.Length > 0;
-
-    private bool IsInDollars => _limit.Unit == Usd.Info || _limit.Unit == UsdPerToken.Info;
-
     private int RowCount => _map.Rows?.Levels.Length ?? 1;
 
     private int TestedRow => _map.Rows?.Tested ?? 0;
 
-    /// <summary>Returns a clause for each of the nearest squares whose outcome is not that of the tested one.</summary>
-    /// <remarks>It looks along each axis, and then for a combination that neither axis implies.</remarks>
-    internal List<string> DescribeEdges()
+    /// <summary>Returns the limit that decides the mark of a square that has estimates.</summary>
+    private LimitResult FindMark(Estimate[] square)
     {
-        var step = HoldsAsTested ? 1 : -1;
-        bool Differs(int row, int column) => HoldsAsTested ? Breaks(row, column) : Holds(row, column);
-        var beyond =
-            from row in Enumerable.Range(0, RowCount)
-            from column in Enumerable.Range(0, Columns.Count)
-            where Differs(row, column)
-            select (Rows: step * (row - TestedRow), Columns: step * (column - _map.Columns.Tested));
-        var all = beyond.OrderBy(offset => (Math.Abs(offset.Rows) + Math.Abs(offset.Columns), offset.Rows)).ToList();
-
-        // Losses need not be monotonic, so the only breach can lie on the milder side.
-        var offsets = all.FindAll(offset => offset is { Rows: >= 0, Columns: >= 0 });
-        offsets = offsets.Count > 0 ? offsets : [.. all.Take(1)];
-        var nearest = offsets.FindAll(offset =>
-            !offsets.Exists(other => other != offset && other.Rows <= offset.Rows && other.Columns <= offset.Columns));
-        var alone = nearest.FindAll(offset => offset.Rows == 0 || offset.Columns == 0);
-        var edges = alone.Concat(nearest.Except(alone).Take(1));
-        return [.. edges.Select(e => Describe(TestedRow + step * e.Rows, _map.Columns.Tested + step * e.Columns))];
-    }
-
-    /// <summary>States the harshest square if every square clearly holds, and otherwise returns null.</summary>
-    internal string? DescribeHarshest()
-    {
-        var squares = Rows.SelectMany(row => row.Values.Skip(1));
-        var harshest = Describe(RowCount - 1, Columns.Count - 1);
-        return squares.All(square => square.Verdict == Verdict.Pass) && harshest.Length > 0 ? harshest : null;
-    }
-
-    /// <summary>Returns the tightest of all limits, which decides the mark of a square that has estimates.</summary>
-    private LimitResult FindMark(Estimate[] square) =>
-        LimitResult.FindTightest(_campaign, LimitResult.Evaluate(_campaign, square))!;
-
-    /// <summary>Returns the tightest of the limits that the edges describe, or null after an error.</summary>
-    private LimitResult? FindTightest(int row, int column)
-    {
-        var results = LimitResult.Evaluate(_campaign, _map.At(row, column));
-        return LimitResult.FindTightest(_campaign, results.ExceptBy(_breachedExact, result => result.Limit));
-    }
-
-    private bool Breaks(int row, int column) =>
-        FindTightest(row, column) is { Verdict: Verdict.Fail } or { Outcome.Margin: < 0 };
-
-    private bool Holds(int row, int column) => FindTightest(row, column)?.Verdict == Verdict.Pass;
-
-    private string Describe(int row, int column)
-    {
-        string?[] clauses =
-        [
-            row == TestedRow ? null : _phrases.Describe(_map.Rows!, _map.Rows!.Levels[row]),
-            column == _map.Columns.Tested ? null : _phrases.Describe(_map.Columns, _map.Columns.Levels[column]),
-        ];
-        var isLikely = FindTightest(row, column)!.Verdict == Verdict.Undecided;
-        return Prose.List(clauses.OfType<string>()) + (isLikely ? " (probably)" : "");
+        var results = LimitResult.Evaluate(_campaign, square).ExceptBy(_breachedExact, result => result.Limit);
+        return LimitResult.FindTightest(_campaign, results)!;
     }
 
     private MemoRow CreateRow(int row)
     {
         var level = _map.Rows is null ? "" : _phrases.FormatLevel(_map.Rows, _map.Rows.Levels[row]);
-        return new MemoRow([level, .. _map.Columns.Levels.Select((_, column) => CreateSquare(row, column))]);
+        return new MemoRow([Figures.Compact(level), .. Columns.Select((_, column) => CreateSquare(row, column))]);
     }
 
     private MemoValue CreateSquare(int row, int column)
@@ -170,10 +123,11 @@ public sealed class MapPanel
             _ => " ?",
         };
         var figure = _limit.FormatSampled(square[_map.Limit]);
-        var text = (IsInDollars ? BookFigures.RemoveSymbol(figure, Usd.Info) : figure) + mark;
+        var text = Figures.Compact(figure) + mark;
         text += IsDecidedByOther(square) ? OtherLimit : "";
+        Verdict? colour = _breachedExact.Length == 0 ? verdict : null;
         var isTested = row == TestedRow && column == _map.Columns.Tested;
-        return new MemoValue(isTested ? $"[{text}]" : text, verdict) { IsTested = isTested };
+        return new MemoValue(isTested ? $"[{text}]" : text, colour) { IsTested = isTested };
     }
 
     private bool IsDecidedByOther(Estimate[] square) =>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
@@ -9,20 +8,6 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>Phrases for a configuration that meets its limits only at some values of the assumed inputs.</summary>
 public static class ConditionText
 {
-    /// <summary>Returns the phrase that follows "holds" for a conditional configuration.</summary>
-    public static string Describe(Campaign campaign, EvaluatedCell cell)
-    {
-        if (cell.Assumptions is { Holds: false } check)
-        {
-            return Describe(campaign, check);
-        }
-
-        return cell.FindReason(CaseOutcome.Conditional)
-            is { Code: FindingCode.RouteNotStaged or FindingCode.RouteProfitable, Subject: { } route }
-            ? $"only if no attacker uses the route {Prose.Quote(route)}"
-            : "only because prices recover";
-    }
-
     /// <summary>The significant digits of a break-even value, which is only approximate.</summary>
     private const int Digits = 2;
 
@@ -43,45 +28,6 @@ public static class ConditionText
             ? $"and {DescribeSafeSide(campaign, partner)}"
             : $"(assumed: {Format(campaign, input, input.Value)})";
         return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
-    }
-
-    /// <summary>Returns, for example, "depends most on the assumed pool refill time".</summary>
-    /// <remarks>Break-even values are not sought for a configuration that was passed over.</remarks>
-    internal static string Summarise(Campaign campaign, EvaluatedCell cell)
-    {
-        if (cell.Assumptions is not { Holds: false, Error: null } check)
-        {
-            return $"holds {Describe(campaign, cell)}";
-        }
-
-        if (check.ListedValues.Count > 0)
-        {
-            return "is not shown to hold at the values listed under assumptions";
-        }
-
-        return check.Drivers is [{ IsSignificant: true } driver, ..]
-            ? $"depends most on the assumed {Name(campaign, driver.Input)}"
-            : "is not shown to hold when the assumed inputs vary together";
-    }
-
-    /// <summary>Returns the opposite of the condition, such as "pool refill time is above about 100 s".</summary>
-    internal static string DescribeBreach(Campaign campaign, AssumptionCheck check)
-    {
-        if (check.Condition is not { BreakEven: not null } condition)
-        {
-            return "several assumed inputs are worse together";
-        }
-
-        string DescribeOne(PassCondition part)
-        {
-            var value = QuantityFormat.Rounded(part.BreakEven!.Value, Digits);
-            var isNumber = FindParameter(campaign, part.Input).Unit is not null;
-            var stated = Format(campaign, part.Input, part.Input.Value);
-            var level = Format(campaign, part.Input, value);
-            return $"{Name(campaign, part.Input)} is {(isNumber ? "about " : "")}{level} instead of {stated}";
-        }
-
-        return Prose.List(new[] { condition, condition.Partner }.OfType<PassCondition>().Select(DescribeOne));
     }
 
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>

@@ -31,8 +31,6 @@ public sealed class ReportData : ResultLookup
         }
 
         Reported = Frontier.FindReported(Campaign.Current);
-        ObjectiveUnits = [.. Campaign.Objectives.Select((o, i) => DisplayUnit.Choose(
-            Campaign.GetUnit(o.Measure, o.Statistic), Cells.Select(c => c.Objectives[i].Value)))];
         ObjectiveLabels = [.. Frontier.Objectives.Select(o => o.Label)];
         NamedCells = [.. new[] { Campaign.Current ?? -1 }.Concat(Campaign.Sweep.Presets.Select(p => p.Cell)).Distinct()
             .Select(FindCell).OfType<EvaluatedCell>()];
@@ -56,17 +54,16 @@ public sealed class ReportData : ResultLookup
 
     public IReadOnlyList<EvaluatedCell> Cells => Frontier.Cells;
 
+    /// <summary>The recommended action. An unreliable run and a proposal that does not pass have none.</summary>
+    internal RecommendedAction Action => Assessment switch
+    {
+        { Status: RunStatus.Incomplete or RunStatus.Disputed } => RecommendedAction.None,
+        { JudgesProposal: true, Status: not RunStatus.Pass } => RecommendedAction.None,
+        _ => Recommendation?.Action ?? RecommendedAction.None,
+    };
+
     /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
     public EvaluatedCell? Reported { get; }
-
-    /// <summary>The cells whose limits are tabulated: the current configuration and the proposal if they do not pass,
-    /// because they then decide the status, and the reported configuration.</summary>
-    public IEnumerable<EvaluatedCell> CellsWithLimitTables =>
-        Frontier.FindAssessed(Campaign).Where(cell => !IsCandidate(cell) || cell.Index == Reported!.Index);
-
-    /// <summary>The losses of <see cref="Reported"/> that no limit covers, largest first.</summary>
-    public IReadOnlyList<UncoveredLoss> UncoveredLosses =>
-        Reported is null ? [] : UncoveredLoss.Find(Plan, this, Reported);
 
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
     public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);
@@ -96,9 +93,6 @@ public sealed class ReportData : ResultLookup
     /// <summary>Returns true if a configuration breaches a limit, even if it is adopted as a proposal.</summary>
     internal bool HasBreach(EvaluatedCell cell) => GetVerdict(cell).Basis.GetStatus() == RunStatus.Fail;
 
-    /// <summary>Returns true if the limits of a configuration hold only under a condition.</summary>
-    internal bool HasCondition(EvaluatedCell cell) => GetVerdict(cell).Basis == CellReason.Condition;
-
     /// <summary>Returns true if the limits of a configuration and all their checks hold, even in a draft.</summary>
     internal bool HoldsEveryCheck(EvaluatedCell cell) =>
         GetVerdict(cell).Basis is CellReason.Checked or CellReason.Draft;
@@ -115,23 +109,6 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
-
-    /// <summary>Describes <see cref="NamedCells"/> for use in a sentence.</summary>
-    internal string NamedCellsPhrase => (Campaign.Current, Campaign.Sweep.Presets.Count) switch
-    {
-        (null, _) => "the presets",
-        (_, 0) => "the current configuration",
-        _ => "the current configuration and the presets",
-    };
-
-    /// <summary>A collective label for <see cref="NamedCells"/>: "current", "presets" or both.</summary>
-    public string NamedCellsLabel => string.Join(" and ", new[]
-    {
-        Campaign.Current is null ? null : "current", Campaign.Sweep.Presets.Count == 0 ? null : "presets",
-    }.OfType<string>());
-
-    /// <summary>The display unit of each objective.</summary>
-    public IReadOnlyList<DisplayUnit> ObjectiveUnits { get; }
 
     /// <summary>The display label of each objective.</summary>
     public IReadOnlyList<string> ObjectiveLabels { get; }
@@ -220,14 +197,6 @@ public sealed class ReportData : ResultLookup
         _ when value is Quantity.None => Quantity.NoneText,
         _ => QuantityFormat.Input(value, parameter.Unit),
     };
-
-    /// <summary>Formats a value of an objective, as in "1.2M USD".</summary>
-    public string ObjectiveText(int objective, double value)
-    {
-        var spec = Campaign.Objectives[objective];
-        var limits = Figures.GetLimits(Campaign, spec.Measure, spec.Statistic);
-        return Figures.Format(value, Campaign.GetUnit(spec.Measure, spec.Statistic), limits);
-    }
 
     /// <summary>
     /// Formats the confidence interval of the size of a difference in an objective, as in "0.9M to 1.2M USD".

@@ -1,6 +1,4 @@
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -8,17 +6,9 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The labels of stress cases. Their names consist of keys, and remain in commands and data files.</summary>
 public static class StressCaseText
 {
-    /// <summary>The length to which a label is shortened within a sentence.</summary>
-    private const int MaxWords = 9;
-
     /// <summary>Returns the label of a stress case, such as "Pool liquidity 40M USD".</summary>
     public static string GetLabel(Campaign campaign, string name)
     {
-        if (campaign.StressCases.All is [.., { Settings: null } last] && last.Name == name)
-        {
-            return "All stresses together";
-        }
-
         var changes = FindChanges(campaign, name);
         var basis = campaign.StressCases.All.Any(c => c.Name == name && c.UsesMedians) ? " (median)" : "";
         return changes.Count == 0
@@ -28,27 +18,11 @@ public static class StressCaseText
 
     /// <summary>Returns the label of a stress case for use within a sentence.</summary>
     public static string GetPhrase(Campaign campaign, string name) =>
-        Prose.Shorten(SettingLabels.ToLowerCase(GetLabel(campaign, name)), MaxWords);
+        SettingLabels.ToLowerCase(GetLabel(campaign, name));
 
-    /// <summary>Returns the base case value of the only input that a stress case changes, if any.</summary>
-    internal static string FormatBaseValue(Campaign campaign, string name) =>
-        FindChanges(campaign, name) is [var only] && !IsSelfContained(only)
-            ? FormatAsWritten(only.Axis, only.BaseValue)
-            : "";
-
-    /// <summary>Returns the inputs that a cell's combined worst case changes, or null if it has no such case.</summary>
-    internal static string[]? ListCombinedChanges(Campaign campaign, CellResult result)
-    {
-        var cases = campaign.StressCases.All;
-        if (cases is not [.., { Settings: null }] || result.StressCases.Count < cases.Count)
-        {
-            return null;
-        }
-
-        var baseCase = result.GetBaseCriteria(campaign);
-        var settings = StressCaseSettings.Get(campaign, cases.Count - 1, baseCase, result.StressCases);
-        return [.. FindChanges(campaign.StressCases, settings).Select(change => Describe(campaign, change))];
-    }
+    /// <summary>Returns the label of each uncertainty that differs from its value in the scenario.</summary>
+    internal static IEnumerable<string> ListChanges(Campaign campaign, double[] levels) =>
+        FindChanges(campaign.StressCases, levels).Select(change => Figures.Compact(Describe(campaign, change)));
 
     private static List<Change> FindChanges(Campaign campaign, string name) => FindChanges(
         campaign.StressCases,
@@ -60,9 +34,6 @@ public static class StressCaseText
             .Select((value, axis) => new Change(cases.Axes[axis], cases.BaseValues[axis], value));
         return [.. changes.Where(change => change.Value != change.BaseValue)];
     }
-
-    private static bool IsSelfContained(Change change) => change.Axis.Target == AxisTarget.Substitute
-        || (IsSeverity(change.Axis) && change is { BaseValue: 1 } or { BaseValue: 0, Value: 1 });
 
     private static bool IsSeverity(Axis axis) => axis is { Target: AxisTarget.Schedule, Field: "severity" };
 

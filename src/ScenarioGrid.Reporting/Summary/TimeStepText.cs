@@ -11,8 +11,6 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The sentences and tables that describe the check of the time step.</summary>
 public static class TimeStepText
 {
-    private const int MaxCaseWords = 6;
-
     /// <summary>
     /// Returns the sentences that open a report if its results depend on the time step or could not be checked.
     /// </summary>
@@ -57,9 +55,7 @@ public static class TimeStepText
             yield break;
         }
 
-        var differs = GetWarnings(campaign, assessment).Concat(GetUnresolved(campaign, assessment)).Any()
-            || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
-        var result = differs ? "" : " There is no material difference.";
+        var result = HasDifference(campaign, assessment) ? "" : " There is no material difference.";
         yield return FormattableString.Invariant($"The time step was checked on {check.Paths} paths at ")
             + $"{DescribeStep(campaign, check)}.{result}";
         foreach (var note in GetUnresolved(campaign, assessment))
@@ -68,18 +64,17 @@ public static class TimeStepText
         }
     }
 
+    /// <summary>Returns true if any result may differ at the shorter tick.</summary>
+    internal static bool HasDifference(Campaign campaign, RunAssessment assessment) =>
+        GetWarnings(campaign, assessment).Concat(GetUnresolved(campaign, assessment)).Any()
+        || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
+
     /// <summary>Returns a warning if a shorter tick may change a verdict, although the check cannot show it.</summary>
     internal static IEnumerable<Note> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
         assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepUnresolved).Take(1).Select(finding =>
             new Note(
                 $"At a shorter tick, the paths move towards violating {finding.Subject}, but within sampling error.",
                 $"To confirm the verdict, run the campaign with {GetAdvice(campaign, assessment.TimeStep!)}."));
-
-    /// <summary>Returns the sentences that describe a campaign's own grid and the warnings about it.</summary>
-    internal static IEnumerable<string> DescribeGrid(Campaign campaign) => campaign.Warnings
-        .Where(warning => warning.Code is "TICK" or "TICK_BUDGET" or "BREAKPOINTS")
-        .Select(warning => $"Warning: {SplitIntoSentences(warning.Message)}.")
-        .Prepend($"Each path has {campaign.Grid.Describe()}.");
 
     /// <summary>Returns a table of the means on both grids for every case that was compared.</summary>
     internal static IEnumerable<MemoTable> GetTables(Campaign campaign, RunAssessment assessment) =>
@@ -147,13 +142,6 @@ public static class TimeStepText
                 + $"in {DescribeCase(campaign, result, other)}.";
         });
 
-    /// <summary>Makes a sentence of each part of a diagnostic: the problem, its reason and the remedy.</summary>
-    private static string SplitIntoSentences(string message)
-    {
-        var parts = message.Split(["; ", ", because "], StringSplitOptions.None);
-        return string.Join(". ", parts.Skip(1).Select(Prose.Capitalise).Prepend(parts[0]));
-    }
-
     private static string NameCell(Campaign campaign, long cell, string? other) => cell switch
     {
         _ when cell == campaign.Current => "the current configuration",
@@ -164,7 +152,7 @@ public static class TimeStepText
     private static string DescribeCase(Campaign campaign, CheckedCase result, string? other = null) =>
         NameCell(campaign, result.Cell, other)
         + (result.StressCase is { } name
-            ? $" under {Prose.Shorten(StressCaseText.GetPhrase(campaign, name), MaxCaseWords)}"
+            ? $" under {StressCaseText.GetPhrase(campaign, name)}"
             : "");
 
     private static string DescribeStep(Campaign campaign, TimeStepCheck check)
@@ -180,7 +168,7 @@ public static class TimeStepText
     }
 
     /// <summary>Returns the settings that give a run at least the resolution of the check.</summary>
-    private static string GetAdvice(Campaign campaign, TimeStepCheck check)
+    internal static string GetAdvice(Campaign campaign, TimeStepCheck check)
     {
         var advice = $"scenario.tick: {FormatSetting(check.Tick)}";
         var shortest = campaign.Grid.ShortestTick;

@@ -7,8 +7,9 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Html.MemoParts;
 using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
@@ -76,7 +77,7 @@ internal static class WhatIfRoutes
             http.RequireSubmitter();
             try
             {
-                await SimulateAsync(cache, http, campaign, stop);
+                await SimulateAsync(cache, http, campaign, view.Settings, stop);
             }
             catch (CampaignException e)
             {
@@ -87,7 +88,9 @@ internal static class WhatIfRoutes
         await WhatIfStream.WriteEventAsync(http, "end", "");
     }
 
-    private static async Task SimulateAsync(RunCache cache, HttpContext http, Campaign campaign, CancellationToken stop)
+    private static async Task SimulateAsync(
+        RunCache cache, HttpContext http, Campaign campaign, IReadOnlyDictionary<string, string> settings,
+        CancellationToken stop)
     {
         if (campaign.Limits.Count + campaign.Objectives.Count == 0)
         {
@@ -95,8 +98,7 @@ internal static class WhatIfRoutes
         }
 
         // The changes are already part of the campaign, so that a run has exactly the same values.
-        var unchanged = new Dictionary<string, string>();
-        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([unchanged]));
+        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([settings]));
         var rows = await WhatIfStream.RunAsync(cache, http, whatIf, stop).ToListAsync(stop);
         if (rows[0].Error is { } error)
         {
@@ -110,15 +112,31 @@ internal static class WhatIfRoutes
                 + "size, so estimates would miss its losses; lengthen the horizon, or run all checks");
         }
 
-        var estimates = LiveEstimate.List(campaign, rows);
+        var estimates = ListEstimates(campaign, rows);
         await WhatIfStream.WriteEventAsync(
-            http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<LiveEstimate>>(estimates));
+            http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<MetricRow>>(estimates));
 
         var simulator = cache.Source.CreateSimulator(http.Caller());
-        if (await StressMapper.ComputeAsync(campaign, unchanged, simulator, stop) is ({ } map, var mapped))
+        if (await StressMapper.ComputeAsync(campaign, settings, simulator, stop) is ({ } map, var mapped))
         {
             var html = ComponentRenderer.Render<MapSection, MapPanel>(new MapPanel(mapped, map));
             await WhatIfStream.WriteEventAsync(http, "map", html);
         }
+    }
+
+    /// <summary>Returns the limits and other objectives in the file's order, so that no row moves with a slider.
+    /// </summary>
+    private static List<MetricRow> ListEstimates(Campaign campaign, List<WhatIfRow> rows)
+    {
+        MetricRow Read(Metric metric)
+        {
+            var reading = metric.Read(rows.First(row => row.Measure == metric.Name).Estimate);
+            return new MetricRow(metric, [reading], reading);
+        }
+
+        var limits = Metric.FromLimits(campaign);
+        var objectives = campaign.Objectives.Select(goal => Metric.Create(campaign, goal.Measure, goal.Statistic))
+            .ExceptBy(limits.Select(limit => limit.Name), objective => objective.Name);
+        return [.. limits.Concat(objectives).Select(Read)];
     }
 }

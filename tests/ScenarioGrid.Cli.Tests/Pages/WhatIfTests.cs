@@ -6,8 +6,8 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Pages;
 
@@ -50,6 +50,54 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Theory]
+    [InlineData("70,000", "70000")]
+    [InlineData("wstETH.supplyCap=1,250,000.5", "wstETH.supplyCap=1250000.5")]
+    [InlineData("$1.2M", "1.2M USD")]
+    [InlineData("\u221230 %", "-30 %")]
+    [InlineData("0,125", "0,125")]
+    [InlineData("7,5 %", "7,5 %")]
+    public void A_number_is_read_as_reports_print_it_but_a_decimal_comma_is_not_dropped(string typed, string read) =>
+        Assert.Equal(read, WhatIfChoice.ToFileSyntax(typed));
+
+    [Theory]
+    [InlineData("price-jump.size", "40 %", "Price change (price-jump)")]
+    [InlineData("pool.liquidity", "much", "Pool liquidity")]
+    [InlineData("vaults.liquidationThreshold", "700 %", "Liquidation threshold")]
+    public void An_error_names_its_field(string name, string value, string label)
+    {
+        var inputs = new WhatIfInputs(Bind(Crash));
+
+        var error = Assert.Throws<CampaignException>(
+            () => inputs.Apply(new Dictionary<string, string> { [name] = value }));
+
+        Assert.Equal(label, inputs.FindLabel(error.Diagnostics[0]));
+    }
+
+    [Fact]
+    public void A_sweep_without_a_current_configuration_starts_from_swept_values_and_invents_no_baseline()
+    {
+        var inputs = new WhatIfInputs(Bind(Encoding.UTF8.GetString(ExampleCampaigns.Read("balance"))));
+
+        var campaign = inputs.Apply(new Dictionary<string, string> { ["bridge.bucketCapacity"] = "13M USD" });
+
+        var cells = new CellGrid(campaign.Sweep, campaign.Seed);
+        Assert.Equal(1, cells.Count);
+        Assert.Equal([13e6, 10e6], cells.Settings(0));
+        Assert.Null(campaign.Current);
+        Assert.Equal("busy-day", inputs.All.Single(input => input.Name == "rush.multiple").Cases);
+    }
+
+    [Fact]
+    public void The_slider_of_a_price_change_covers_falls_and_rises_that_are_possible()
+    {
+        var slider = new WhatIfInputs(Bind(Crash)).All.Single(input => input.Name == "price-jump.size").Slider!;
+
+        Assert.InRange(slider.Min, -99, -50);
+        Assert.InRange(slider.Max, 50, 300);
+        Assert.Equal((1, " %"), (slider.Step, slider.Suffix));
+    }
+
+    [Theory]
     [Trait("Length", "Long")]
     [InlineData("bridge")]
     [InlineData("options")]
@@ -69,17 +117,17 @@ public sealed partial class WhatIfTests : IDisposable
     }
 
     [Theory]
-    [InlineData(1_043_000, 271_000, 1_961_000, "1M USD", "270k to 1.97M USD")]
-    [InlineData(1_843_000, 271_000, 4_561_000, "1.8M USD", "270k to 4.6M USD")]
-    [InlineData(1_143_000, 637_000, double.PositiveInfinity, "1.1M USD", "at least 630k USD")]
+    [InlineData(1_043_000, 271_000, 1_961_000, "$1M", "$270k to $1.97M")]
+    [InlineData(1_843_000, 271_000, 4_561_000, "$1.8M", "$270k to $4.6M")]
+    [InlineData(1_143_000, 637_000, double.PositiveInfinity, "$1.1M", "at least $630k")]
     public void An_interval_is_rounded_outwards_but_not_onto_its_limit(
         double value, double low, double high, string shown, string interval)
     {
-        var limit = new LimitSpec(0, "p99", Comparison.Less, 2e6, "");
+        var limit = Metric.FromLimits(Bind(Crash.Replace("< 5M", "< 2M", StringComparison.Ordinal)))[0];
 
-        var view = new LiveEstimate("", Usd.Info, new Estimate(value, low, high, 1, 100), limit);
+        var reading = limit.Read(new Estimate(value, low, high, 1, 100));
 
-        Assert.Equal((shown, interval), (view.Value, view.Interval));
+        Assert.Equal((shown, interval), (limit.Format(reading.Value), limit.FormatInterval(reading)));
     }
 
     [Theory]

@@ -17,7 +17,7 @@ internal static class ShowCommand
         var noColor = CommonOptions.NoColor();
         var details = new Option<bool>("--details")
         {
-            Description = "Print the whole memo and its appendix, including the Pareto frontier",
+            Description = "Also print the configurations, the stress cases, all findings and the evidence",
         };
         var command = new Command("show", "Show the verdict and recommendation of a run.\n\n"
             + "Example: scenariogrid show oracle-window-01" + ClusterOption.RunHelp);
@@ -75,14 +75,14 @@ internal static class ShowCommand
         else if (folder.Manifest.State != "completed")
         {
             var command = RunHints.FormatResumeCommand(folder);
-            terminal.WriteMessage($"{folder.Id} has every cell but no report; write it with: {command}");
+            terminal.WriteMessage($"{folder.Id} has every configuration but no report; write it with: {command}");
         }
     }
 
     private static string DescribeMissingCells(RunFolder folder)
     {
         var id = folder.Id;
-        var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} cells");
+        var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} configurations");
         if (!folder.HasLock && RunFolder.IsLocked(folder.FullPath))
         {
             return $"{id} is running: {count} so far";

@@ -26,8 +26,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("fail", 99, "✗ Fails today", "current-fails", "verdict.yaml", "seed=7")]
-    [InlineData("pass", 0, "✓ Pass", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
+    [InlineData("fail", 99, "✗ Today fails", "current-fails", "verdict.yaml", "seed=7")]
+    [InlineData("pass", 0, "✓ Today passes", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
     [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]
     [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
     [InlineData("undecided", 98, "? Undecided", "time-step-changes-verdict", "long-tick.yaml", "seed=7")]
@@ -40,7 +40,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
         var run = (await ConsoleRun.RunAsync(["run", .. campaign])).Expect(exitCode);
 
-        Assert.Contains(run.OutLines, line => line.StartsWith(label, StringComparison.Ordinal));
+        Assert.Contains(run.OutLines, line => line.StartsWith(label, StringComparison.OrdinalIgnoreCase));
         await AssertRunFolderAsync(expected);
         (await ConsoleRun.RunAsync("resume", Id, "--runs", Runs)).Expect(exitCode);
 
@@ -108,7 +108,16 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     {
         var ended = await ConsoleRun.RunAsync("run", VerdictFile, "--cells", "b.liquidity=20M USD", "--runs", Runs);
 
-        Assert.Matches("B liquidity +100k USD +20M USD", ended.Expect(ExitCode.LimitViolated).Out);
+        Assert.Matches("B liquidity .100k → .20M", ended.Expect(ExitCode.LimitViolated).Out);
+    }
+
+    [Fact]
+    public async Task Setting_a_swept_parameter_of_a_proposal_gives_no_warning()
+    {
+        var ended = await ConsoleRun.RunAsync("validate", VerdictFile,
+            "--set", "presets={proposal: {b.liquidity: 20M USD}}", "--set", "b.liquidity=30M USD");
+
+        Assert.DoesNotContain("SWEPT", ended.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -218,8 +227,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         Assert.Equal(expected.Finding is null, errors.Count == 0);
         Assert.Superset(new[] { expected.Finding }.OfType<string>().ToHashSet(), errors.OfType<string>().ToHashSet());
         Assert.Equal(expected.Status, GetStatus(Parse(Read("manifest.json"))));
-        Assert.Contains($"{expected.Label}: ", Read("summary.md"), StringComparison.Ordinal);
-        Assert.Contains($"<h2>{expected.Label}: ", Read("report.html"), StringComparison.Ordinal);
+        Assert.Contains($"## {expected.Label}", Read("summary.md"), StringComparison.Ordinal);
+        Assert.Contains(expected.Label, Read("report.html"), StringComparison.Ordinal);
         Assert.Contains($",{expected.Status},", Read("cells.csv"), StringComparison.Ordinal);
         Assert.Equal(expected.Status, await GetListedStatusAsync("--runs", Runs));
 

@@ -7,7 +7,6 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Reporting;
 
@@ -37,7 +36,7 @@ public class UncoveredLossTests
     [InlineData("pool.slippage.p50 < 1 %", "pool.lossVersusRebalancing", 50e6)]
     public void The_largest_loss_is_no_variant_or_term_of_a_limited_one(string limits, string measure, double amount)
     {
-        var loss = new ReportData(Create(limits)).UncoveredLosses[0];
+        var loss = FindLosses(new ReportData(Create(limits)))[0];
 
         Assert.Equal((measure, amount), (loss.Measure.Name, loss.ExpectedShortfall));
     }
@@ -73,7 +72,7 @@ public class UncoveredLossTests
             measure => campaign.Statistics.Select(_ => Estimate.Exact(IsTheft(measure) ? 3e8 : 0, 64)));
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]));
 
-        var owners = data.UncoveredLosses.Select(loss => campaign.Instances[loss.Measure.Instance].Name);
+        var owners = FindLosses(data).Select(loss => campaign.Instances[loss.Measure.Instance].Name);
         Assert.Equal(listed, string.Join(' ', owners.Order()));
     }
 
@@ -85,15 +84,14 @@ public class UncoveredLossTests
     {
         var bytes = Samples.Bytes(ReportFormats.Find(format), Create("perps.badDebt.p50 < 1B USD"));
 
-        Assert.Matches("(5M USD for |bearer...\")the backstop vault", Encoding.UTF8.GetString(bytes));
+        Assert.Matches("5M for the backstop vault", Encoding.UTF8.GetString(bytes));
     }
 
     [Fact]
     public void A_fixed_oracle_is_a_caveat()
     {
-        var memo = DecisionMemo.Create(new ReportData(Create("both.p50 < 1B USD")));
-
-        Assert.Contains("the feed ignores", memo.Caveats[0].Text, StringComparison.Ordinal);
+        Assert.Equal("feed", Assert.Single(Create("both.p50 < 1B USD").Summarise().Find("oracle-ignores-market"))
+            .Subject);
     }
 
     [Fact]
@@ -142,4 +140,7 @@ public class UncoveredLossTests
             measure => campaign.Statistics.Select(_ => Estimate.Exact(Amounts.GetValueOrDefault(measure.Name), 64)));
         return SampleAssessment.CreateOutcome(campaign, [new CellResult(0, [.. estimates], null)]);
     }
+
+    private static IReadOnlyList<UncoveredLoss> FindLosses(ReportData data) =>
+        UncoveredLoss.Find(data.Plan, data, data.Reported!);
 }
