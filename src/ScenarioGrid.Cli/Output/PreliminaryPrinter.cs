@@ -1,5 +1,4 @@
 using ScenarioGrid.Reporting.Screens;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;

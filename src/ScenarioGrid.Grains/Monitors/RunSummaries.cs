@@ -1,9 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;

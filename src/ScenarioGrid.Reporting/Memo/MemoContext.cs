@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Memo;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Runs;

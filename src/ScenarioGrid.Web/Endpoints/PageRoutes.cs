@@ -7,7 +7,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Reporting.Screens;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
