@@ -95,6 +95,21 @@ public sealed class ReportPageTests
     }
 
     [SkippableFact]
+    public async Task The_charts_of_an_exposure_are_drawn()
+    {
+        await using var browser = await Browser.StartAsync();
+        using var folder = new TempFolder();
+        static string Find(string table) => Repository.Path("examples", "lending", "data", $"sample-{table}.csv");
+        string[] files = [Find("positions"), "--assets", Find("assets"), "--modes", Find("modes")];
+        (await ConsoleRun.RunAsync(["exposure", .. files, "--html", folder["page.html"]])).Expect(0);
+
+        var page = await browser.OpenAsync(new Uri(folder["page.html"]));
+
+        Assert.Empty(await page.EvaluateAsync<string[]>(FindLayoutProblems));
+        Assert.Empty(browser.Errors);
+    }
+
+    [SkippableFact]
     public async Task Markup_in_a_name_stays_text_in_tables_charts_and_tooltips()
     {
         await using var browser = await Browser.StartAsync();
