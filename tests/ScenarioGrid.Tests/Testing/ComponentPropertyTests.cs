@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
 using ScenarioGrid.Testing;
@@ -29,6 +30,21 @@ public class ComponentPropertyTests
 
         // The tests of the models check convergence, because some kinds need a setup.
         CommonProperties.Verify(Catalog.Components[kind], Catalog, firstScenario, checksConvergence: false);
+    }
+
+    [Theory]
+    [InlineData("light-client-bridge")]
+    [InlineData("multisig-bridge")]
+    [InlineData("optimistic-bridge")]
+    [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
+    public void A_bridge_with_recorded_transfers_satisfies_every_property(string kind)
+    {
+        // Two days with a transfer every ten minutes, of 1,000 USD to 1M USD.
+        var transfers = Enumerable.Range(0, 288).Select(row => new Transfer(600 * row, Math.Pow(10, 3 + row % 4)));
+        var bridge = Catalog.Components[kind].WithData([TransferRecord.Create(transfers)]);
+
+        CommonProperties.Verify(bridge, Catalog, checksConvergence: false);
     }
 
     [Theory]

@@ -98,13 +98,6 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
 
     private bool HasVenue => !isVenueOptional || Trader.Sales.Latency[0][0] > 0;
 
-    private double DailyVolume => (p.DailyVolume.IsNone, MarketVolume[0][0]) switch
-    {
-        (false, _) => p.DailyVolume,
-        (true, > 0 and var stated) => stated,
-        _ => DefaultDailyVolume,
-    };
-
     /// <summary>Returns the ranges of the tactics of the purchase, for a scenario of the given length.</summary>
     public IEnumerable<TacticRange> GetTacticRanges(double horizon)
     {
@@ -121,7 +114,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <param name="source">The value of the attack's parameter <c>source</c> that selects a purchase.</param>
     public IEnumerable<IReadOnlyDictionary<string, double>> GetSlowTactics(double tokens, double horizon, int source)
     {
-        var seconds = SlowPurchaseMargin * tokens / (p.VolumeShare * DailyVolume) * SecondsPerDay;
+        var seconds = SlowPurchaseMargin * tokens / (p.VolumeShare * DailyVolume(0)[0]) * SecondsPerDay;
         var isCheaper = UnhurriedCost(0, tokens)[0] <= SingleOrderCost(0, tokens)[0];
         if (isCheaper && seconds > horizon && seconds <= LongestSlowPurchase)
         {
@@ -132,7 +125,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// <summary>Returns the time that a gradual purchase takes, or 0 if it would exceed maxWait.</summary>
     public double GetBuyingTime(double tokens)
     {
-        var seconds = tokens / (p.VolumeShare * DailyVolume) * SecondsPerDay;
+        var seconds = tokens / (p.VolumeShare * DailyVolume(0)[0]) * SecondsPerDay;
         return seconds <= p.MaxWait ? seconds : 0;
     }
 
@@ -182,7 +175,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     public Vec LogPriceImpact(int i, Mask isBuying)
     {
         var isBuyingGradually = isBuying & !IsSingleOrder[i] & (Trader.Inventory[i] > 0);
-        var days = Vec.Where(isBuyingGradually, Trader.Inventory[i] / DailyVolume);
+        var days = Vec.Where(isBuyingGradually, Trader.Inventory[i] / DailyVolume(i));
         return isBuyingGradually.None ? 0 : LogPriceImpact(days, Deviation[i]);
     }
 
@@ -193,7 +186,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     public void Trade(in Tick tick, int i, Vec needed, Mask isBuying, Mask isSelling)
     {
         var missing = Vec.Where(isBuying, Vec.Max(needed - Trader.Inventory[i], 0));
-        var gradualTokens = Vec.Min(missing, p.VolumeShare * DailyVolume * tick.Seconds / SecondsPerDay);
+        var gradualTokens = Vec.Min(missing, p.VolumeShare * DailyVolume(i) * tick.Seconds / SecondsPerDay);
         if (HasVenue)
         {
             var isUp = Trader.Sales.IsUp[i];
@@ -232,6 +225,10 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     /// </summary>
     public static Vec LogPriceImpact(Vec days, Vec deviation) => LaneMath.Log1p(1.5 * deviation * Vec.Sqrt(days));
 
+    private Vec DailyVolume(int i) => p.DailyVolume.IsNone
+        ? Vec.Select(MarketVolume[i] > 0, MarketVolume[i], DefaultDailyVolume)
+        : p.DailyVolume.Value;
+
     private Vec DailyDeviation(int i) => MarketVolatility[i] / Math.Sqrt(365);
 
     private Vec SingleOrderCost(int i, Vec tokens) => !HasVenue ? Unaffordable : SingleOrderCost(
@@ -242,7 +239,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
 
     private Vec GradualCost(int i, Vec tokens)
     {
-        var isTooSlow = tokens / DailyVolume * SecondsPerDay > p.MaxWait * p.VolumeShare;
+        var isTooSlow = tokens / DailyVolume(i) * SecondsPerDay > p.MaxWait * p.VolumeShare;
         return Vec.Select(isTooSlow, Unaffordable, UnhurriedCost(i, tokens));
     }
 
@@ -250,7 +247,7 @@ public sealed class TokenPurchase(TokenPurchaseParameters p, string market, bool
     private Vec UnhurriedCost(int i, Vec tokens)
     {
         var price = HasVenue ? Trader.Sales.Spot[i] : MarketPrice[i];
-        var cost = GradualCost(tokens, price, tokens / DailyVolume, DailyDeviation(i), 1 - Trader.Sales.Fee[i]);
+        var cost = GradualCost(tokens, price, tokens / DailyVolume(i), DailyDeviation(i), 1 - Trader.Sales.Fee[i]);
         return HasVenue ? cost * (1 + p.BuyImpact) : cost;
     }
 

@@ -48,7 +48,7 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     public TransferRecord? Transfers { get; init; }
 
     /// <summary>Size from which the governor holds a recorded transfer for 24 h. With none, it holds nothing.</summary>
-    [DisplayName("size of a large transfer")]
+    [DisplayName("size of a large transfer")] [RiskTerm(Looser.Neither)]
     [Bounds(0, 1e12, AllowsNone = true)] public Quantity<Usd> LargeTransfer { get; init; } = new(Quantity.None);
 
     /// <summary>Value locked at the start. The claims on the other chain are worth tvl / initialBacking.</summary>
@@ -107,8 +107,13 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     public IEnumerable<(string Parameter, string Message)> Check() => [];
 
     /// <inheritdoc/>
-    public IEnumerable<(string Parameter, string Remedy)> GetInactive() => Transfers is null || !Limits.HasGovernor
-        ? [("largeTransfer", "name a file in transfers and set limit to governor or both")]
+    public IEnumerable<(string Parameter, string Reason)> GetOverridden() => Transfers is null
+        ? [("largeTransfer", "it applies to recorded transfers; name a file in transfers, or set largeShare")]
+        : [];
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive() => Transfers is not null && !Limits.HasGovernor
+        ? [("largeTransfer", "set limit to governor or both")]
         : [];
 
     /// <inheritdoc/>

@@ -99,6 +99,9 @@ public interface IPoolCurve
 /// <summary>The reserves of a pool that keeps its fees.</summary>
 internal struct Reserves(Vec baseAmount, Vec quote)
 {
+    /// <summary>Share of a reserve that is just below its rounding error.</summary>
+    private const double MinRemainingShare = 1e-16;
+
     public Vec Base = baseAmount;
     public Vec Quote = quote;
 
@@ -117,7 +120,9 @@ internal struct Reserves(Vec baseAmount, Vec quote)
     /// <summary>Executes an arbitrage trade. Returns the value of the fee on its input at the fair price.</summary>
     public Vec Apply(in Arbitrage trade, Vec gamma, Vec fair)
     {
-        Add(trade.BaseIn - trade.BaseOut, trade.QuoteIn - trade.QuoteOut);
+        // The output of an extreme trade rounds to the whole reserve, which would leave the pool without a price.
+        Base = Vec.Max(Base + (trade.BaseIn - trade.BaseOut), MinRemainingShare * Base);
+        Quote = Vec.Max(Quote + (trade.QuoteIn - trade.QuoteOut), MinRemainingShare * Quote);
         return (1 - gamma) * (trade.QuoteIn + trade.BaseIn * fair);
     }
 }

@@ -46,6 +46,9 @@ public sealed class MarketMakers(BookParameters p) : Part
     private const double HighPeriodSeconds = 10_800;
     private const double MaxHalfSpread = 0.25;
 
+    /// <summary>Floor that keeps the quoted sizes from underflowing, which would break their accounting.</summary>
+    private const double MinDepthMultiple = 1e-100;
+
     /// <summary>Standard deviations beyond which a move counts as a trend if the next tick continues it.</summary>
     private const double MinTrendDeviations = 3;
 
@@ -113,7 +116,7 @@ public sealed class MarketMakers(BookParameters p) : Part
         }
 
         LogDepth[i] = LogDepthAfter(LogDepth[i], target, _fallingDecay, _risingDecay);
-        return DepthMultiple[i] = LaneMath.Exp(LogDepth[i]);
+        return DepthMultiple[i] = Vec.Max(LaneMath.Exp(LogDepth[i]), MinDepthMultiple);
     }
 
     /// <summary>
