@@ -163,11 +163,12 @@ public sealed class WhatIfInputs
             choices = [.. (axis.LevelLabels ?? []).Union(axis.ExtraLabels.Values)];
         }
 
+        var highestSwept = axis.IsSwept ? axis.Bounds.High : 0;
         var input = new WhatIfInput(InputGroup.Terms, axis.Name, axis.Label, text)
         {
             Choices = choices.Count == 0 ? [] : [.. choices.Union([text])],
             Slider = axis is { Setting: { } setting } && axis.Unit != Axis.MultipleUnit
-                ? InputSlider.ForParameter(text, value, setting, axis.IsSwept ? axis.Bounds.High : 0)
+                ? InputSlider.ForParameter(text, value, setting, highestSwept)
                 : null,
             IsProposed = CanPropose || _complete.Proposal is not null,
         };

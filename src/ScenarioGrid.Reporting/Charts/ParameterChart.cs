@@ -93,9 +93,10 @@ internal sealed class ParameterChart
             var reading = limit.Read(configuration);
             var point = CreatePoint(limit, position, metric.Limit!.Value);
             var excess = reading.IsInfinite ? metric.Format(reading.Value) : ReadingText.FormatUse(metric, reading);
+            var high = point.High > MaxShare ? double.PositiveInfinity : point.High;
             return point.Y > MaxShare
                 ? point with { Y = MaxShare, Low = null, High = null, Label = $"↑ {excess}" }
-                : point with { High = point.High > MaxShare ? double.PositiveInfinity : point.High };
+                : point with { High = high };
         }
 
         var name = Prose.Capitalise(_sweep.GetShortName(metric));

@@ -20,7 +20,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     {
         // A sampled design has no lines, so all its configurations are compared.
         int?[] axes = sweep.Axes.Count > 0 ? [.. sweep.Axes] : [null];
-        var ranked = axes.SelectMany(FindTradeOffs).OrderByDescending(GetRank);
+        var ranked = axes.SelectMany(FindTradeOffs).OrderByDescending(pair => (pair.HasTwoGoals, CountLimits(pair)));
         var distinct = ranked.DistinctBy(pair => (pair.X.Metric.Goal, pair.Y.Metric.Goal));
         return distinct.DistinctBy(pair => pair.Axis).Take(2).Select(CreateChart);
     }
@@ -41,11 +41,11 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         return x * y < 0 && Math.Min(Math.Abs(x), Math.Abs(y)) >= MinChange;
     }
 
-    private static (bool HasTwoGoals, int Binding, int Limited) GetRank(TradeOff pair)
+    private static (int Binding, int Limited) CountLimits(TradeOff pair)
     {
         PlottedMetric[] both = [pair.X, pair.Y];
         bool Binds(PlottedMetric plotted) => pair.Points.Exists(c => plotted.Read(c).Mark == Verdict.Fail);
-        return (pair.HasTwoGoals, both.Count(Binds), both.Count(plotted => plotted.Metric.Limit is not null));
+        return (both.Count(Binds), both.Count(plotted => plotted.Metric.Limit is not null));
     }
 
     private IEnumerable<TradeOff> FindTradeOffs(int? axis)

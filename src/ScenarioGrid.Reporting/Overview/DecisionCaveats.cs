@@ -102,8 +102,9 @@ internal sealed class DecisionCaveats(
         }
 
         // The limit that binds is the nearest that holds, or the farthest that is breached.
+        int GetSign(int index) => reported.Limits[index].Mark == Verdict.Fail ? -1 : 1;
         double GetRoom(int index) => summary.Limits[index].ReachedAt is var (axis, value)
-            ? Math.Abs(value - cell.Settings[axis]) * (reported.Limits[index].Mark == Verdict.Fail ? -1 : 1)
+            ? Math.Abs(value - cell.Settings[axis]) * GetSign(index)
             : 0;
         foreach (var limit in summary.TightestFirst.OrderBy(GetRoom).Select(index => summary.Limits[index]))
         {
