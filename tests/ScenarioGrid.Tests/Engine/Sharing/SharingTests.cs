@@ -118,7 +118,7 @@ public sealed class SharingTests
     [Fact]
     public void A_fault_after_a_replayed_start_is_reported_as_without_sharing()
     {
-        // A shift of 1,000 makes the price overflow.
+        // A shift of 1,000 gives the market an input that is not a number.
         var text = Scenario + "sweep:\n  vaults.liquidationThreshold: [70 %, 85 %]\n  pulse.size: [0, 1000, 0.01]\n";
         var campaign = TestCampaigns.Parse(text, Catalog) with { StressCases = StressCaseSet.None };
         var plan = new ScenarioPlan(campaign, BlockPaths);
@@ -267,7 +267,7 @@ public sealed class TestPulse(TestPulse.Parameters p) : Component
         /// <summary>The first tick of the shift.</summary>
         [Bounds(0, 1e6, IsInteger = true)] public Quantity<Count> From { get; init; }
 
-        /// <summary>The shift of the logarithm of the price.</summary>
+        /// <summary>The shift of the logarithm of the price. From 1,000, it is NaN, which causes a fault.</summary>
         [Bounds(0, 1e6)] public Quantity<Number> Size { get; init; }
     }
 
@@ -279,7 +279,8 @@ public sealed class TestPulse(TestPulse.Parameters p) : Component
 
     public override void Step(in Tick tick)
     {
-        Shift.Span.Fill(tick.Index >= p.From ? p.Size.Value : 0);
+        var size = p.Size < 1000 ? p.Size.Value : double.NaN;
+        Shift.Span.Fill(tick.Index >= p.From ? size : 0);
         TicksStepped.Span.Fill(++_ticks);
     }
 }
