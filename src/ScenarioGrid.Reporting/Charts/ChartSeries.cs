@@ -32,6 +32,9 @@ public sealed record ChartPoint(double X, double Y)
     /// <summary>True for a point that is larger than the others, and is labelled first.</summary>
     public bool? IsProminent { get; init; }
 
+    /// <summary>True for a value above <see cref="ChartAxis.Max"/>. A triangle at the edge stands for it.</summary>
+    public bool? IsClipped { get; init; }
+
     /// <summary>True for an incomplete or invalid result.</summary>
     public bool? IsHollow { get; init; }
 

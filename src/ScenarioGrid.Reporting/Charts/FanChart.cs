@@ -18,19 +18,26 @@ internal static class FanChart
     /// <remarks>It shows the measures that have a limit or, if none of those was recorded, all.</remarks>
     public static Chart? Create(ReportData data, long cell, string title)
     {
-        var recorded = data.Outcome.Series.Where(series => series.Cell == cell).ToList();
+        // An exact figure is not simulated, so its series is zero whatever its value.
+        var exact = data.Campaign.Measures.Where(measure => measure.IsExact).Select(measure => measure.Name);
+        var recorded = data.Outcome.Series.Where(s => s.Cell == cell && !exact.Contains(s.Measure)).ToList();
         var limitedNames = data.Campaign.Limits.Select(limit => data.Campaign.Measures[limit.Measure].Name);
         var limited = recorded.FindAll(series => limitedNames.Contains(series.Measure));
         var changingFirst = (limited.Count > 0 ? limited : recorded)
             .OrderBy(s => s.Quantiles[^1].Distinct().Count() == 1);
         var plots = changingFirst.Select(series => CreatePlot(data, series));
-        return recorded.Count == 0 ? null : new Chart($"over-time-{cell}", title, GetCaption(data), [.. plots]);
+        var note = changingFirst.Any(JumpsAtEnd) ? " A jump at the end is an amount booked only at the horizon." : "";
+        return recorded.Count == 0 ? null : new Chart($"over-time-{cell}", title, GetCaption(data) + note, [.. plots]);
     }
 
     /// <summary>Creates the chart of the service level, or returns null if it was not recorded.</summary>
     public static Chart? CreateService(ReportData data) => data.Outcome.Service is { } service
         ? new Chart("service", "Service of the whole system", GetCaption(data), [CreatePlot(data, service.Series)])
         : null;
+
+    /// <summary>Returns true if the last step is larger than every value before it.</summary>
+    private static bool JumpsAtEnd(CellSeries series) =>
+        series.Quantiles[^1] is [.., var before, var last] values && last - before > values.SkipLast(1).Max(Math.Abs);
 
     private static string GetCaption(ReportData data) =>
         $"Median, and the middle 50, 90 and 98% of {DiagnosticReruns.GetPathCount(data.Campaign)} paths.";

@@ -11,11 +11,8 @@ internal sealed class ParameterChart
     private const int MaxPoints = 5;
     private const int MaxLimits = 3;
 
-    /// <summary>A larger share is drawn at this height with its value, so that the limit remains legible.</summary>
+    /// <summary>A larger share is marked at this height with its value, so that the limit remains legible.</summary>
     private const double MaxShare = 15;
-
-    /// <summary>The share of the axis that a label needs. Values that lie closer are spaced evenly instead.</summary>
-    private const double MinGap = 0.18;
 
     private readonly PlottedSweep _sweep;
     private readonly int _axis;
@@ -39,13 +36,15 @@ internal sealed class ParameterChart
 
         _values = [.. _line.Select(configuration => configuration.Settings[axis])];
         double[] scaled = [.. _values.Select(value => (value - _values[0]) / (_values[^1] - _values[0]))];
-        var isToScale = scaled.Zip(scaled.Skip(1), (left, right) => right - left).All(gap => gap >= MinGap);
-        _positions = isToScale ? scaled : [.. _values.Select((_, index) => index / (_values.Length - 1.0))];
+        _positions = IsToScale ? scaled : [.. _values.Select((_, index) => index / (_values.Length - 1.0))];
     }
 
     private VariedParameter Parameter => _sweep.Summary.Parameters[_axis];
 
-    private SeriesStyle Style => Parameter.Unit is null ? SeriesStyle.Points : SeriesStyle.ConnectedPoints;
+    /// <summary>False for values that are spaced evenly, between which a slope would mean nothing.</summary>
+    private bool IsToScale => Parameter.Unit is not null && _values.All(double.IsFinite);
+
+    private SeriesStyle Style => IsToScale ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
 
     private string Legend => _line.Exists(c => c.Limits.Any(r => r.IsPartial)) ? PlottedSweep.HollowLegend : "";
 
@@ -61,9 +60,12 @@ internal sealed class ParameterChart
 
         var limits = ranked.Where(limit => limit.Read(_sweep.Reported).Share is not null).Take(MaxLimits).ToList();
         var y = ChartAxis.Create("Share of limit", Fraction.Info, [1]) with { Limit = new AxisLimit(1, IsUpper: true) };
-        var plot = CreatePlot(y, [.. limits.Select(CreateShares)]);
+        ChartSeries[] series = [.. limits.Select(CreateShares)];
+        var isClipped = series.Any(line => line.Points.Any(point => point.IsClipped == true));
+        var plot = CreatePlot(isClipped ? y with { Max = MaxShare } : y, series);
+        var legend = isClipped ? $"{Legend} ▲: off the scale." : Legend;
         var scope = limits.Count < _sweep.Limits.Count ? $" {limits.Count} of {_sweep.Limits.Count} shown." : "";
-        return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{Legend}", [plot]);
+        return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{legend}", [plot]);
     }
 
     /// <summary>Creates the chart of one limit or objective in its own unit.</summary>
@@ -72,6 +74,7 @@ internal sealed class ParameterChart
         var points = _line.Select((c, i) => CreatePoint(plotted, i, 1) with { Colour = PlottedSweep.GetColour(c) });
         var series = new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
         var caption = plotted.Metric.Limit is null ? "In the scenario." : $"Green: within the limit.{Legend}";
+        caption += PlottedSweep.ExplainColours(_line);
         var plot = CreatePlot(plotted.CreateAxis(_line), [series]);
         return new Chart("response", Prose.Capitalise(plotted.Metric.ShortLabel), caption, [plot]);
     }
@@ -94,8 +97,9 @@ internal sealed class ParameterChart
             var point = CreatePoint(limit, position, metric.Limit!.Value);
             var excess = reading.IsInfinite ? metric.Format(reading.Value) : ReadingText.FormatUse(metric, reading);
             var high = point.High > MaxShare ? double.PositiveInfinity : point.High;
+            var share = reading.IsInfinite ? MaxShare : point.Y;
             return point.Y > MaxShare
-                ? point with { Y = MaxShare, Low = null, High = null, Label = $"↑ {excess}" }
+                ? point with { Y = share, Low = null, High = null, Label = excess, IsClipped = true }
                 : point with { High = high };
         }
 

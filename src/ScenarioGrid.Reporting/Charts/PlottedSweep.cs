@@ -79,6 +79,14 @@ internal sealed class PlottedSweep
         _ => ChartColour.Accent,
     };
 
+    /// <summary>Explains the colours of the configurations that neither pass nor fail.</summary>
+    public static string ExplainColours(IReadOnlyList<ConfigurationSummary> shown)
+    {
+        var open = shown.Where(c => GetVerdict(c) == Verdict.Undecided).Select(c => ReadingText.Describe(c.Reason));
+        var amber = open.Any() ? $" Amber: {string.Join(" or ", open.Distinct())}." : "";
+        return shown.Any(c => c.Reason == CellReason.NotChecked) ? $"{amber} Blue: not fully checked." : amber;
+    }
+
     /// <summary>Returns the parameters in which two configurations differ.</summary>
     public static IEnumerable<int> GetDifferences(ConfigurationSummary first, ConfigurationSummary second) =>
         Enumerable.Range(0, first.Settings.Length).Where(axis => first.Settings[axis] != second.Settings[axis]);
@@ -102,6 +110,10 @@ internal sealed class PlottedSweep
 
     public string DescribeSample(int count) =>
         count < All.Count ? $"{count:N0} of {All.Count:N0} configurations" : $"{count:N0} configurations";
+
+    /// <summary>Returns true if the reported configuration changes other parameters, but not this one.</summary>
+    public bool IsUnchanged(int? axis) => axis is { } index && Summary.Today is { } today
+        && today.Cell != Reported.Cell && today.Configuration.Settings[index] == Reported.Settings[index];
 
     /// <summary>Returns the role of today's or the reported configuration, and null for any other.</summary>
     public string? FindRole(long cell) =>

@@ -15,14 +15,15 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     /// <summary>The relative change below which a measure counts as unaffected by a parameter (assumed).</summary>
     private const double MinChange = 0.02;
 
-    /// <summary>Creates at most two charts, each for another pair of goals. Limits that bind come first.</summary>
+    /// <summary>Creates at most two charts, each for another pair of goals. Limits that bind are preferred.</summary>
     public IEnumerable<Chart> Create()
     {
         // A sampled design has no lines, so all its configurations are compared.
         int?[] axes = sweep.Axes.Count > 0 ? [.. sweep.Axes] : [null];
         var ranked = axes.SelectMany(FindTradeOffs).OrderByDescending(pair => (pair.HasTwoGoals, CountLimits(pair)));
         var distinct = ranked.DistinctBy(pair => (pair.X.Metric.Goal, pair.Y.Metric.Goal));
-        return distinct.DistinctBy(pair => pair.Axis).Take(2).Select(CreateChart);
+        var chosen = distinct.DistinctBy(pair => pair.Axis).Take(2);
+        return chosen.OrderBy(pair => sweep.IsUnchanged(pair.Axis)).Select(CreateChart);
     }
 
     /// <summary>Returns the change from the first to the last point, from -1 to 1. It is positive if worse.</summary>
@@ -68,13 +69,15 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
                 lines.Add(sweep.GetLine(today, axis));
             }
 
-            caption = $"By {SettingLabels.ToLowerCase(sweep.Summary.Parameters[axis].Label)}.";
+            var parameter = SettingLabels.ToLowerCase(sweep.Summary.Parameters[axis].Label);
+            caption = $"In brackets: {parameter}{(sweep.IsUnchanged(axis) ? ", which stays as today" : "")}.";
         }
 
         var shown = lines.SelectMany(line => line).ToList();
         ChartSeries[] series = [.. lines.Select(line => CreateSeries(pair, line))];
         var plot = new CartesianPlot(pair.X.CreateAxis(shown), pair.Y.CreateAxis(shown), series);
         caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " Green: within limits.";
+        caption += PlottedSweep.ExplainColours(shown);
         var hasHollow = series.Any(line => line.Points.Any(point => point.IsHollow == true));
         caption += hasHollow ? PlottedSweep.HollowLegend : "";
         var second = ReadingText.GetLabel(pair.X.Metric.Goal).ToLowerInvariant();
@@ -109,7 +112,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     private ChartPoint CreatePoint(TradeOff pair, ConfigurationSummary configuration, bool isLabelled)
     {
         var role = sweep.FindRole(configuration.Cell);
-        var value = pair.Axis is { } axis ? sweep.FormatValue(configuration, axis) : null;
+        var value = pair.Axis is { } axis ? $"[{sweep.FormatValue(configuration, axis)}]" : null;
         var x = pair.X.Read(configuration);
         var y = pair.Y.Read(configuration);
         return new ChartPoint(x.Value, y.Value)

@@ -5,7 +5,7 @@ using ScenarioGrid.Reporting.Html.Sections;
 namespace ScenarioGrid.Reporting.Html;
 
 /// <summary>A self-contained HTML file that makes no network requests.</summary>
-public class HtmlDocument
+public abstract class HtmlDocument
 {
     public string Name { get; init; } = "";
 

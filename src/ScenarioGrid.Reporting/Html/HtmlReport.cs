@@ -26,7 +26,7 @@ internal sealed class HtmlReport : ReportFormat
             var summary = RunSummary.Create(data);
             var screen = new SummaryScreen(summary);
             var sweep = summary.Reported is { } reported ? new PlottedSweep(summary, reported.Configuration) : null;
-            var document = new HtmlDocument
+            var document = new RunDocument
             {
                 Name = summary.Campaign,
                 Facts = screen.Scope,
@@ -41,4 +41,6 @@ internal sealed class HtmlReport : ReportFormat
             CultureInfo.CurrentCulture = culture;
         }
     }
+
+    private sealed class RunDocument : HtmlDocument;
 }

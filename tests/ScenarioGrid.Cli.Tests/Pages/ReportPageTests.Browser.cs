@@ -1,6 +1,9 @@
 using Microsoft.Playwright;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Html;
+using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Tests.Reporting;
 using static Microsoft.Playwright.Assertions;
 
@@ -82,7 +85,7 @@ public sealed class ReportPageTests
     {
         await using var browser = await Browser.StartAsync();
         var name = $"{outcome}-{width}-{scheme}";
-        var url = WriteReport(name, outcome == "large" ? SampleOutcome.Large() : Samples.All[outcome]());
+        var url = WriteReport(name, CreateSample(outcome));
         var page = await browser.OpenAsync(url, width, scheme);
         await Browser.SaveScreenshotAsync(page, name);
 
@@ -92,6 +95,24 @@ public sealed class ReportPageTests
         Assert.Equal([url.AbsoluteUri], browser.Requests);
         Assert.NotEqual(0, await page.Locator("chart-figure").CountAsync());
         Assert.True(problems.Length == 0, string.Join('\n', problems.Take(40)));
+    }
+
+    [SkippableTheory]
+    [InlineData(1280)]
+    [InlineData(390)]
+    public async Task The_spread_shows_every_loss_and_links_only_dependants(int width)
+    {
+        await using var browser = await Browser.StartAsync();
+        var losses = Enumerable.Range(0, 10).Select(i =>
+            new SpreadLoss($"lender-{i}", "bad debt", 9e6, 6e5, "$9M → $600k") { DependsOnSource = i < 7 });
+        var plot = new SpreadPlot(new SpreadLoss("bridge", "value stolen", 2e8, 5e7, "$200M → $50M"), [.. losses]);
+
+        var page = await browser.OpenAsync(WritePlot("spread", plot), width);
+
+        Assert.Empty(await page.EvaluateAsync<string[]>(FindLayoutProblems));
+        await Expect(page.Locator(".plot").GetByText("$9M → $600k")).ToHaveCountAsync(10);
+        await Expect(page.Locator(".plot path[stroke='#2456d6']")).ToHaveCountAsync(7);
+        Assert.Empty(browser.Errors);
     }
 
     [SkippableFact]
@@ -142,13 +163,14 @@ public sealed class ReportPageTests
     }
 
     [SkippableTheory]
+    [InlineData("large")]
     [InlineData("presets")]
     [InlineData("one-axis")]
     [InlineData("nothing-swept")]
     public async Task The_first_screen_fits_a_laptop_and_has_few_words(string outcome)
     {
         await using var browser = await Browser.StartAsync();
-        var page = await browser.OpenAsync(WriteReport($"first-{outcome}", Samples.All[outcome]()));
+        var page = await browser.OpenAsync(WriteReport($"first-{outcome}", CreateSample(outcome)));
         var screen = page.Locator("#first-screen");
         await Expect(screen.Locator("chart-figure:not(:has(svg))")).ToHaveCountAsync(0);
 
@@ -178,12 +200,28 @@ public sealed class ReportPageTests
         return await File.ReadAllBytesAsync(await download.PathAsync());
     }
 
-    private static Uri WriteReport(string name, RunOutcome outcome)
+    private static RunOutcome CreateSample(string name) =>
+        name == "large" ? SampleOutcome.Large() : Samples.All[name]();
+
+    private static Uri WritePlot(string name, Plot plot)
+    {
+        using var html = new MemoryStream();
+        var section = new ReportSection(name, name) { Charts = [new Chart(name, name, "", [plot])] };
+        new PlotDocument { EngineVersion = "1", Sections = [section] }.Write(html);
+        return WritePage(name, html.ToArray());
+    }
+
+    private static Uri WriteReport(string name, RunOutcome outcome) =>
+        WritePage(name, Samples.Bytes(ReportFormats.Find("html"), outcome));
+
+    private static Uri WritePage(string name, byte[] html)
     {
         var folder = Path.Combine(AppContext.BaseDirectory, "artifacts");
         Directory.CreateDirectory(folder);
         var file = Path.Combine(folder, name + ".html");
-        File.WriteAllBytes(file, Samples.Bytes(ReportFormats.Find("html"), outcome));
+        File.WriteAllBytes(file, html);
         return new Uri(file);
     }
+
+    private sealed class PlotDocument : HtmlDocument;
 }

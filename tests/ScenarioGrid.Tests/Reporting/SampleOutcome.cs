@@ -67,8 +67,8 @@ internal static class SampleOutcome
         return outcome.Reassess();
     }
 
-    /// <summary>80 x 80 = 6,400 cells.</summary>
-    public static RunOutcome Large() => Create([Window(levels: 9, logLevels: 80), LiquidationThreshold(80)]);
+    /// <summary>100 x 100 = 10,000 cells.</summary>
+    public static RunOutcome Large() => Create([Window(levels: 9, logLevels: 100), LiquidationThreshold(100)]);
 
     /// <summary>No cell meets the limit of 1 USD, and every seventh cell ends with an error.</summary>
     public static RunOutcome Failing() => Create([Window(9), LiquidationThreshold(6)], limit: 1, failEvery: 7);

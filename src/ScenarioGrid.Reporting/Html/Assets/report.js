@@ -76,6 +76,10 @@
       axisLabel: { color: colours.muted, fontSize, lineHeight: 14, hideOverlap: true },
       nameTextStyle: { color: colours.muted, fontSize, lineHeight: 14 },
     };
+    if (axis.unit?.name === '%') {
+      // Rounding up must not take a share or a probability beyond 100%.
+      option.max ??= ({ min, max }) => (max > 90 && max <= 100 && (!option.scale || min < 50) ? 100 : null);
+    }
     if (axis.categories) {
       option.type = 'category';
       option.data = axis.categories;
@@ -93,6 +97,8 @@
 
   // --- Series on two axes ---
 
+  const isEmphasised = point => point.isProminent || point.isClipped;
+
   function createPoints(series, x, y, colours) {
     const size = series.points.length > 100 ? 5 : pointSize;
     const data = series.points.map(point => {
@@ -101,8 +107,8 @@
       return {
         value: [x.place(point.x), y.place(point.y)],
         lines: point.tooltip,
-        symbol: symbols[point.colour] ?? 'circle',
-        symbolSize: point.isProminent ? 14 : size,
+        symbol: point.isClipped ? 'triangle' : symbols[point.colour] ?? 'circle',
+        symbolSize: isEmphasised(point) ? 14 : size,
         itemStyle: point.isHollow ? outline : { color: colour },
       };
     });
@@ -196,9 +202,10 @@
     const ofPoint = point => ({
       text: point.label,
       anchors: [locate(point)],
-      colour: point.isProminent ? colours.ink : colours.muted,
-      isBold: point.isProminent,
-      isOptional: !point.isProminent,
+      rivals: points.filter(other => other !== point).map(locate),
+      colour: isEmphasised(point) ? colours.ink : colours.muted,
+      isBold: isEmphasised(point),
+      isOptional: !isEmphasised(point),
     });
     const ofSeries = series => ({
       text: series.name,
@@ -213,11 +220,17 @@
       prefersAbove: mark.value !== undefined && !mark.isAlert,
     });
     return [
-      ...points.filter(point => point.isProminent).map(ofPoint),
+      ...points.filter(isEmphasised).map(ofPoint),
       ...[...plot.marks, ...plot.ranges].map(ofMark),
       ...plot.series.filter(series => series.isLabelled).map(ofSeries),
-      ...points.filter(point => !point.isProminent).map(ofPoint),
+      ...points.filter(point => !isEmphasised(point)).map(ofPoint),
     ];
+  }
+
+  // A reader assigns a label to the nearest point.
+  function isMisleading({ anchors: [own], rivals = [] }, box) {
+    const distance = ([x, y]) => Math.hypot(Math.max(box.x - x, 0, x - box.x - box.width), y - box.y - box.height / 2);
+    return rivals.some(rival => distance(rival) < distance(own));
   }
 
   // ECharts can only hide or shift labels that collide. This tries each side of a point, and prefers one that covers
@@ -236,18 +249,22 @@
       const free = boxes.filter(box => area.contain(box.x, box.y) && area.contain(box.x + box.width, box.y + height)
         && !taken.some(other => other.intersect(box)));
       const costs = free.map(box => obstacles.filter(obstacle => obstacle.intersect(box))
-        .reduce((sum, obstacle) => sum + obstacle.width, 0));
+        .reduce((sum, obstacle) => sum + obstacle.width, isMisleading(label, box) ? pointSize : 0));
       const best = free[costs.indexOf(Math.min(...costs))];
       if (!best || (label.isOptional && Math.min(...costs) >= pointSize)) return [];
       taken.push(best);
       const style = { fill: label.colour, fontWeight, stroke: colours.panel, lineWidth: 2.5 };
+      const covered = obstacles.filter(obstacle => obstacle.intersect(best));
+      if (covered.length > 0 && covered.every(line => line.width < pointSize)) style.backgroundColor = colours.panel;
       return createText(label.text, best.x + 2, best.y, style);
     });
   }
 
-  // Returns a square for each point, and small squares along the lines between points.
-  function listObstacles(plot, locate) {
+  // Returns a square for each point, small squares along the lines between points, and a strip for each mark.
+  function listObstacles(plot, locate, grid) {
     const square = ([x, y], size) => new echarts.graphic.BoundingRect(x - size / 2, y - size / 2, size, size);
+    const strips = plot.marks.map(mark =>
+      new echarts.graphic.BoundingRect(locate({ x: mark.value, y: 1 })[0], grid.y + 1, 1, grid.height));
     return plot.series.filter(series => /points/i.test(series.style)).flatMap(series => {
       const places = series.points.map(locate);
       const squares = places.map(place => square(place, pointSize));
@@ -258,11 +275,23 @@
         }
       }
       return squares;
-    });
+    }).concat(strips);
+  }
+
+  // Returns the positions of the ticks that have room for their labels. Marked values take precedence.
+  function selectTicks({ x: { ticks, min, max }, marks }, width) {
+    const isMarked = tick => marks.some(mark => mark.value === tick.value);
+    const collide = (a, b) => Math.abs(a.value - b.value) / (max - min) * width < measureText(a.label + b.label) / 2 + 4;
+    const kept = [];
+    for (const tick of [...ticks.filter(isMarked), ...ticks]) {
+      if (!kept.some(other => collide(tick, other))) kept.push(tick);
+    }
+    return kept.map(tick => tick.value).sort((a, b) => a - b);
   }
 
   function drawCartesian(view, plot, colours, top) {
-    const points = plot.series.flatMap(series => series.points);
+    const points = plot.series.flatMap(series => series.points.map(point => ({ colour: series.colour, ...point })));
+    const clip = point => (point.isClipped ? { ...point, y: plot.y.max } : point);
     const x = createScale(plot.x, points.map(point => point.x));
     const y = createScale(plot.y, points.map(point => point.y));
     const width = view.getWidth();
@@ -271,6 +300,8 @@
       const labelWidth = (width - 90) / plot.x.categories.length - 6;
       Object.assign(xAxis.axisLabel, { interval: 0, width: labelWidth, overflow: 'break' });
     }
+    const yAxis = createAxis(y, colours);
+    if (points.some(point => point.isClipped)) yAxis.max = y.place(plot.y.max);
     const names = plot.series.filter(series => series.isLabelled && series.colour !== 'faint')
       .map(series => measureText(series.name, 600) + 16);
     const right = Math.max(16, ...names.filter(nameWidth => width - nameWidth > 360));
@@ -284,24 +315,25 @@
         ? {}
         : { trigger: 'axis', formatter: ([hit]) => createTooltip(listValues(plot, x, y, hit.value[0])) },
       xAxis,
-      yAxis: createAxis(y, colours),
+      yAxis,
       series: [
         createBackground(plot, x, y, colours),
         ...plot.series.map(series => createIntervals(series, x, y, colours)),
         ...plot.series.filter(series => series.style !== 'band').map(series => createPoints(series, x, y, colours)),
-        { ...createPoints({ style: 'points', points: points.filter(point => point.isProminent) }, x, y, colours), z: 5 },
+        { ...createPoints({ style: 'points', points: points.filter(isEmphasised).map(clip) }, x, y, colours), z: 5 },
       ],
     });
 
     const grid = view.getModel().getComponent('grid').coordinateSystem.getRect();
     const area = new echarts.graphic.BoundingRect(grid.x, grid.y - 15, width - grid.x, grid.height + 22);
-    const locate = point => view.convertToPixel('grid', [x.place(point.x), y.place(point.y)]);
+    const locate = point => view.convertToPixel('grid', [x.place(point.x), y.place(clip(point).y)]);
     const title = { fill: colours.muted, width: width - 4, overflow: 'truncate' };
     view.setOption({
+      xAxis: plot.x.ticks ? { axisLabel: { customValues: selectTicks(plot, grid.width).map(x.place) } } : {},
       graphic: [
         createText(plot.y.name && `↑ ${plot.y.name}`, 0, top + 3, title),
         createText(plot.x.name, width / 2, view.getHeight() - bottom + 3, { ...title, align: 'center' }),
-        ...placeLabels(listLabels(plot, locate, grid, colours), listObstacles(plot, locate), area, colours),
+        ...placeLabels(listLabels(plot, locate, grid, colours), listObstacles(plot, locate, grid), area, colours),
       ],
     });
   }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
@@ -40,6 +41,12 @@ public sealed record GridView(
         Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
         var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". ✗ names the breach." : ".");
+        var provisional = ReadingText.Describe(CellReason.NotChecked);
+        if (rows.Any(row => row.Squares.Any(square => square.Remark == provisional)))
+        {
+            caption += $" {Prose.Capitalise(provisional)}: not fully checked.";
+        }
+
         return new GridView(shown.Metric.Label, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,

@@ -15,6 +15,7 @@ public sealed class SummaryView
 
     private const int MaxObjectives = 2;
     private const int MaxLimitsBesideThreePictures = 4;
+    private const int MaxLossesBesideThreePictures = 8;
     private const int MaxHeadlineLength = 108;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
@@ -35,9 +36,10 @@ public sealed class SummaryView
         Rows = [.. screen.Rows.Where(row => IsNeeded(row.Metric)).Take(limits.Count + MaxObjectives)];
         if (sweep is not null)
         {
-            // A stress map needs half of the width.
+            // A stress map or a long list of losses needs half of the width.
             var hasMap = IsSingle(sweep) && data.Outcome.Map is not null;
-            var count = hasMap || limits.Count > MaxLimitsBesideThreePictures ? 2 : 3;
+            var hasManyLosses = CountLosers(sweep) > MaxLossesBesideThreePictures;
+            var count = hasMap || hasManyLosses || limits.Count > MaxLimitsBesideThreePictures ? 2 : 3;
             var pictures = ListPictures(data, sweep, count).OfType<RenderFragment>().ToList();
             Pictures = [.. pictures.Take(count)];
             FurtherPictures = [.. pictures.Skip(count)];
@@ -100,6 +102,9 @@ public sealed class SummaryView
     private static bool IsSingle(PlottedSweep sweep) =>
         sweep.Summary.Reported?.Role is CellRole.Proposed or CellRole.Scenario || sweep.All.Count == 1;
 
+    private static int CountLosers(PlottedSweep sweep) =>
+        sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count();
+
     /// <summary>Returns the pictures, most important first. Those that do not apply are null.</summary>
     private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep, int count)
     {
@@ -129,7 +134,7 @@ public sealed class SummaryView
             charts.Add(Show(ParallelChart.Create(sweep)));
         }
 
-        var isWide = sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count() >= WideSpread;
+        var isWide = CountLosers(sweep) >= WideSpread;
         RenderFragment?[] overviews = isWide ? [spread, grid] : [grid, spread];
         return [.. charts.Take(count - 1), .. overviews, stresses, .. charts.Skip(count - 1)];
     }

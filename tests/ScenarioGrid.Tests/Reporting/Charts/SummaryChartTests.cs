@@ -34,6 +34,25 @@ public class SummaryChartTests
         Assert.InRange(plot.Marks.Single(mark => mark.IsAlert).Value, ticks["$40M"], ticks["$200M"]);
     }
 
+    [Fact]
+    public void Uneven_values_are_drawn_to_scale()
+    {
+        var plot = Assert.IsType<CartesianPlot>(new ParameterChart(Arrange(Bridge), axis: 0).Create().Plots[0]);
+
+        var ticks = plot.X.Ticks!.ToDictionary(tick => tick.Label, tick => tick.Value);
+        Assert.Equal(16, (ticks["$200M"] - ticks["$40M"]) / (ticks["$40M"] - ticks["$30M"]), precision: 6);
+    }
+
+    [Fact]
+    public void A_share_is_marked_if_it_is_off_the_scale()
+    {
+        var chart = new ParameterChart(Arrange(SampleOutcome.FailingWithoutErrors()), axis: 0).Create();
+
+        var plot = Assert.IsType<CartesianPlot>(chart.Plots[0]);
+        Assert.Contains("off the scale", chart.Caption, StringComparison.Ordinal);
+        Assert.All(plot.Series.SelectMany(s => s.Points), p => Assert.Equal(p.Y > plot.Y.Max, p.IsClipped == true));
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -152,7 +152,7 @@ public partial class HtmlReportTests
     public void A_large_run_is_sampled_and_the_report_notes_it()
     {
         var page = Page(SampleOutcome.Large());
-        Assert.Contains("20 of 6,400 configurations", page, StringComparison.Ordinal);
+        Assert.Contains("20 of 10,000 configurations", page, StringComparison.Ordinal);
         Assert.InRange(page.Length, 1_000_000, 2_000_000);
     }
 
