@@ -102,24 +102,26 @@ public sealed class ExchangeBookTests : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("--change MEME.openInterestCap=900k", "✓ Adopt")]
-    [InlineData("--change MEME.openInterestCap=1.02M --depth MEME=100k", "✓ Adopt")]
-    [InlineData("--change MEME.openInterestCap=1.02M", "the depth of MEME")]
-    [InlineData("--change MEME.openInterestCap=100M", "✗ PROPOSAL FAILS")]
-    [InlineData("--change MEME.initialMargin=2% --change MEME.maintenanceMargin=1% --depth MEME=10k", "✗ Do not")]
-    [InlineData($"{HigherBitcoinMargin} --depth BTC=1B", "✗ PROPOSAL FAILS")]
-    public async Task The_starter_adopts_only_a_sound_change_whose_inputs_are_known(string options, string verdict)
+    [InlineData("--change MEME.openInterestCap=900k", ExitCode.Ok)]
+    [InlineData("--change MEME.openInterestCap=1.02M --depth MEME=100k", ExitCode.Ok)]
+    [InlineData("--change MEME.openInterestCap=1.02M", ExitCode.Undecided)]
+    [InlineData("--change MEME.openInterestCap=100M", ExitCode.LimitViolated)]
+    [InlineData(
+        "--change MEME.initialMargin=2% --change MEME.maintenanceMargin=1% --depth MEME=10k", ExitCode.LimitViolated)]
+    [InlineData($"{HigherBitcoinMargin} --depth BTC=1B", ExitCode.LimitViolated)]
+    public async Task The_starter_adopts_only_a_sound_change_whose_inputs_are_known(string options, int exitCode)
     {
         string[] files = ["--positions", GetCase("small/positions.csv"), "--assets", GetCase("small/markets.csv")];
         var init = await ConsoleRun.RunAsync(["init", "perps", .. files, "--dir", _folder.Path, .. options.Split(' ')]);
         init.Expect(ExitCode.Ok);
 
         // A clear breach needs fewer paths than the starter has.
-        string[] paths = verdict.StartsWith('✗') ? ["--paths", "96"] : [];
+        string[] paths = exitCode == ExitCode.LimitViolated ? ["--paths", "96"] : [];
         var run = await RunAsync(_folder.Path, ["--set", "draft=false", .. paths]);
 
-        Assert.Contains(verdict, string.Join(' ', run.OutLines), StringComparison.Ordinal);
-        Assert.Equal(verdict == "✓ Adopt", run.Exit == ExitCode.Ok);
+        run.Expect(exitCode);
+        var namesMissingInput = string.Join(' ', run.OutLines).Contains("the depth of MEME", StringComparison.Ordinal);
+        Assert.True(exitCode != ExitCode.Undecided || namesMissingInput, run.Out);
     }
 
     [Theory]

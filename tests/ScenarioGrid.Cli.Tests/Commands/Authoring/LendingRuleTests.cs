@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Pareto;
@@ -28,45 +29,70 @@ public sealed class LendingRuleTests : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("cap-far-too-high", "aave-v3 --depth ETH=200k --change WETH.supplyCap=700000", "bad debt")]
-    [InlineData("restaked-cap", $"{RestakedCap} --accept rsETH=1.15B", "If rsETH fails, lenders can lose 1.22B USD")]
-    [InlineData("thin-whale", "aave-v3 --depth GOV=470k --accept GOV=120M", "bad debt")]
-    [InlineData("yield-dollar", "morpho --oracle SYUSD=exchange-rate", "If syUSD fails")]
-    [InlineData("breached-asset", "aave-v3 --change CRV.supplyCap=44M --accept CRV=30M", "bad debt")]
-    [InlineData("reckless-listing", "aave-v3 --change NEW.supplyCap=4M --accept NEW=40M", "loss rate (NEW)")]
-    [InlineData("pegged-market", $"{PeggedCap} --oracle USRUSD=fixed", "If wstUSR fails")]
-    [InlineData("thin-debt", "aave-v3 --change THIN.borrowCap=2M", "loss rate (THIN)")]
-    [InlineData("small-asset", "aave-v3 --change THIN.threshold=85% --change THIN.ltv=80%", "loss rate (THIN)")]
-    [InlineData("whale-at-the-edge", "aave-v3 --depth GOV=400k --accept GOV=100M", "bad debt")]
-    [InlineData("one-small-loan", "aave-v3 --units tokens --change THIN.ltv=88%", "loss rate (THIN)")]
-    [InlineData("idle-deposits", "aave-v3 --units tokens --change THIN.ltv=88%", "loss rate (THIN)")]
-    [InlineData("unused-credit", "aave-v3 --units tokens --change THIN.ltv=88%", "loss rate (THIN)")]
-    [InlineData("uncapped-reserve", "aave-v3 --change USDC.borrowCap=20M --oracle USRUSD=fixed", "If wstUSR fails")]
-    [InlineData("look-alike", "morpho --oracle USRUSD=fixed", "If WBTC fails")]
-    public async Task A_dangerous_lender_or_change_fails_for_its_own_reason(string book, string options, string reason)
+    [InlineData("cap-far-too-high", "aave-v3 --depth ETH=200k --change WETH.supplyCap=700000", "badDebt.p95")]
+    [InlineData("restaked-cap", $"{RestakedCap} --accept rsETH=1.15B", "failureLoss.rsETH", 1.22e9)]
+    [InlineData("thin-whale", "aave-v3 --depth GOV=470k --accept GOV=120M", "badDebt.p95")]
+    [InlineData("yield-dollar", "morpho --oracle SYUSD=exchange-rate", "failureLoss.syUSD")]
+    [InlineData("breached-asset", "aave-v3 --change CRV.supplyCap=44M --accept CRV=30M", "badDebt.p95")]
+    [InlineData("reckless-listing", "aave-v3 --change NEW.supplyCap=4M --accept NEW=40M", "lossRate.NEW.p95")]
+    [InlineData("pegged-market", $"{PeggedCap} --oracle USRUSD=fixed", "failureLoss.wstUSR")]
+    [InlineData("thin-debt", "aave-v3 --change THIN.borrowCap=2M", "lossRate.THIN.p95")]
+    [InlineData("small-asset", "aave-v3 --change THIN.threshold=85% --change THIN.ltv=80%", "lossRate.THIN.p95")]
+    [InlineData("whale-at-the-edge", "aave-v3 --depth GOV=400k --accept GOV=100M", "badDebt.p95")]
+    [InlineData("one-small-loan", "aave-v3 --units tokens --change THIN.ltv=88%", "lossRate.THIN.p95")]
+    [InlineData("idle-deposits", "aave-v3 --units tokens --change THIN.ltv=88%", "lossRate.THIN.p95")]
+    [InlineData("unused-credit", "aave-v3 --units tokens --change THIN.ltv=88%", "lossRate.THIN.p95")]
+    [InlineData("uncapped-reserve", "aave-v3 --change USDC.borrowCap=20M --oracle USRUSD=fixed", "failureLoss.wstUSR")]
+    [InlineData("look-alike", "morpho --oracle USRUSD=fixed", "failureLoss.WBTC")]
+    public async Task A_dangerous_lender_or_change_fails_for_its_own_reason(
+        string book, string options, string limit, double? loss = null)
     {
-        (await InitAsync(book, options)).Expect(ExitCode.Ok);
+        var (report, screen) = await JudgeAsync(book, options, ExitCode.LimitViolated);
 
-        var ended = await RunAsync();
-
-        Assert.Contains(reason, GetHeadline(ended.Expect(ExitCode.LimitViolated)), StringComparison.Ordinal);
+        var (label, reading) = FindLimit(report, limit);
+        Assert.Equal("fail", (string?)reading["mark"]);
+        Assert.Contains(label, screen, StringComparison.Ordinal);
+        if (loss is { } expected)
+        {
+            Assert.Equal(expected, (double)reading["value"]!, 0.005 * expected);
+        }
     }
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("staked-loop", "morpho --oracle STETH=exchange-rate --accept wstETH=26M", "If wstETH fails")]
-    [InlineData("restaked-cap", $"{RestakedCap} --accept rsETH=1.3B", "code, keys and oracles are not covered")]
-    [InlineData("rate-on-breached-book", "aave-v3 --depth GOV=470k --change USDC.slope1=5%", "is breached today")]
-    [InlineData("idle-deposits", "aave-v3 --units tokens --change THIN.ltv=35%", "If THIN fails")]
-    [InlineData("unrelated-breach", HarmlessCap, "That breach comes mostly from CRV")]
-    public async Task A_sound_lender_or_change_passes_and_states_its_risk(string book, string options, string risk)
+    [InlineData("staked-loop", "morpho --oracle STETH=exchange-rate --accept wstETH=26M", "wstETH")]
+    [InlineData("restaked-cap", $"{RestakedCap} --accept rsETH=1.3B", "rsETH")]
+    [InlineData("idle-deposits", "aave-v3 --units tokens --change THIN.ltv=35%", "THIN")]
+    public async Task A_sound_lender_or_change_passes_and_states_its_risk(string book, string options, string asset)
     {
-        (await InitAsync(book, options)).Expect(ExitCode.Ok);
+        var (report, screen) = await JudgeAsync(book, options, ExitCode.Ok);
 
-        var headline = GetHeadline((await RunAsync()).Expect(ExitCode.Ok));
+        var (label, reading) = FindLimit(report, $"failureLoss.{asset}");
+        Assert.Equal("pass", (string?)reading["mark"]);
+        Assert.True((double)reading["value"]! > 0);
+        Assert.Contains(label, screen, StringComparison.Ordinal);
+        Assert.Equal("not-tested", (string?)Assert.Single(GetFindings(report, "outside-figure"))["topic"]);
+        Assert.Empty(GetFindings(report, "lowers-risk"));
+    }
 
-        Assert.Contains(risk, headline, StringComparison.Ordinal);
-        Assert.DoesNotContain("lowers the risk", headline, StringComparison.Ordinal);
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("rate-on-breached-book", "aave-v3 --depth GOV=470k --change USDC.slope1=5%", null)]
+    [InlineData("unrelated-breach", HarmlessCap, "CRV")]
+    public async Task A_harmless_change_passes_and_states_the_breach_that_it_inherits(
+        string book, string options, string? source)
+    {
+        var (report, screen) = await JudgeAsync(book, options, ExitCode.Ok);
+
+        var breach = Assert.Single(
+            GetFindings(report, "inherited-breach"),
+            finding => ((string)finding["subject"]!).StartsWith("lending.badDebt.p95", StringComparison.Ordinal));
+        Assert.Contains((string)breach["text"]!, screen, StringComparison.Ordinal);
+        Assert.Empty(GetFindings(report, "lowers-risk"));
+        if (source is not null)
+        {
+            Assert.Contains(source, (string?)breach["detail"], StringComparison.Ordinal);
+        }
     }
 
     [Theory]
@@ -186,9 +212,25 @@ public sealed class LendingRuleTests : IDisposable
     private static string GetFile(string book, string name) =>
         Repository.Path("tests", "cases", "lending", book, name);
 
-    private static string Flatten(string text) => Regex.Replace(text, @"\s+", " ");
+    private static IEnumerable<JsonNode> GetFindings(JsonNode report, string code) =>
+        report["findings"]!.AsArray().OfType<JsonNode>().Where(finding => (string?)finding["code"] == code);
 
-    private static string GetHeadline(CliResult ended) => Flatten(ended.Out.Split("\n\n")[0]);
+    /// <summary>Returns the label of a lender's limit, and its reading in the reported configuration.</summary>
+    private static (string Label, JsonNode Reading) FindLimit(JsonNode report, string name)
+    {
+        var limit = report["limits"]!.AsArray().Single(item => (string?)item!["name"] == $"lending.{name}")!;
+        var cell = (long)report["reported"]!["cell"]!;
+        var reported = report["cells"]!.AsArray().Single(item => (long)item!["cell"]! == cell)!;
+        return ((string)limit["label"]!, reported["limits"]![limit.GetElementIndex()]!);
+    }
+
+    private async Task<(JsonNode Report, string Screen)> JudgeAsync(string book, string options, int exitCode)
+    {
+        (await InitAsync(book, options)).Expect(ExitCode.Ok);
+        var ended = (await RunAsync("--id", "judged")).Expect(exitCode);
+        var json = await File.ReadAllTextAsync(_folder["runs/judged/report.json"]);
+        return (JsonNode.Parse(json)!, Regex.Replace(ended.Out, @"\s+", " "));
+    }
 
     private Campaign Load() => CampaignLoader.Load(CampaignPath, BuiltInComponents.Catalog);
 

@@ -70,7 +70,7 @@ public class LargeCampaignTests
 
         Assert.Contains($"big  {grid.Count}/{grid.Count} configurations", ended.Out, StringComparison.Ordinal);
         Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
-        Assert.Contains($" in cell {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
+        Assert.Contains($" in configuration {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
         Assert.Contains(
             "or report; read the results with: scenariogrid export big", ended.Error, StringComparison.Ordinal);
         var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));

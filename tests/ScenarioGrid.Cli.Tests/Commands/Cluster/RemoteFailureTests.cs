@@ -47,7 +47,7 @@ public class RemoteFailureTests(SmallRun run)
         (await RunOnAsync(cluster, "show", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         var resumed = (await ConsoleRun.RunAsync("resume", "small-01", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.StartsWith(
-            $"small-01 was fetched from {cluster.Address}; the missing cells are computed on this machine; ",
+            $"small-01 was fetched from {cluster.Address}; the missing configurations are computed on this machine; ",
             resumed.ErrorLines[0], StringComparison.Ordinal);
     }
 
