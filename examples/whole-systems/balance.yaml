@@ -77,6 +77,7 @@ sweep:
   # Honest borrowers fill the cap. To be cautious, the thief can still use today's room under it.
   lender.supplyCap: [5M USD, 10M USD, 15M USD, 20M USD]
 labels:
+  totalCost: Cost a year
   bridge.bucketCapacity: Outflow limit
 
 # These limits were chosen to show the trade-off with a clear margin.

@@ -101,6 +101,7 @@ sweep:
   bridge.responseTime: [15m, 2h]
 current: {bridge.bucketCapacity: 150M USD, lend-*.supplyCap: 30M USD, bridge.responseTime: 2h}
 labels:
+  totalCost: Cost a year
   bridge.bucketCapacity: Outflow limit
   lend-*.supplyCap: Supply cap of each lender
   bridge.responseTime: Guardian delay

@@ -207,6 +207,8 @@ class Campaign:
 
 def _get_value(reading: Mapping[str, Any]) -> float:
     """Returns a figure of the report. An endless wait is infinite, and an unknown figure is NaN."""
+    if reading.get("isMinusInfinity"):
+        return float("-inf")
     if reading["value"] is None:
         return float("inf" if reading["isInfinite"] else "nan")
     return float(reading["value"])

@@ -51,7 +51,7 @@ public sealed record Campaign
     /// <summary>The inputs for which the campaign lists other plausible values, with those values as levels.</summary>
     public IReadOnlyList<Axis> Assumptions { get; init; } = [];
 
-    /// <summary>The labels that the campaign gives to its uncertainties and assumptions, by key.</summary>
+    /// <summary>The labels that the campaign gives to its uncertainties, assumptions and total cost, by key.</summary>
     public IReadOnlyDictionary<string, string> InputLabels { get; init; } = FrozenDictionary<string, string>.Empty;
 
     /// <summary>The goals that the campaign gives to measures, by name.</summary>

@@ -20,7 +20,7 @@ public static class MeasureLabels
         }
 
         var estimator = GetStatistic(spec, statistic);
-        var subject = spec.Port.DisplayName;
+        var subject = GetNoun(campaign, spec);
         var label = spec.Port.IsLoss ? estimator.GetLossLabel(subject) : estimator.GetLabel(subject);
         return label + GetSuffix(campaign, measure);
     }
@@ -36,8 +36,14 @@ public static class MeasureLabels
     public static string Get(Campaign campaign, int measure)
     {
         ArgumentNullException.ThrowIfNull(campaign);
-        return campaign.Measures[measure].Port.DisplayName + GetSuffix(campaign, measure);
+        return GetNoun(campaign, campaign.Measures[measure]) + GetSuffix(campaign, measure);
     }
+
+    /// <summary>Returns the label of a measure without its owner or case. A campaign can name its total cost.</summary>
+    public static string GetNoun(Campaign campaign, MeasureSpec measure) =>
+        measure is { IsSum: true, Figure: null } && campaign.InputLabels.TryGetValue(measure.Name, out var label)
+            ? SettingLabels.ToLowerCase(label)
+            : measure.Port.DisplayName;
 
     private static string GetSuffix(Campaign campaign, int measure)
     {

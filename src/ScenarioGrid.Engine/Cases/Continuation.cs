@@ -61,9 +61,14 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     }
 
     /// <summary>Formats a horizon so that it can be copied into a campaign file without rounding.</summary>
-    public static string FormatHorizon(double seconds) => TickLengths.Divides(TimeSpan.SecondsPerHour, seconds)
-        ? FormattableString.Invariant($"{seconds / TimeSpan.SecondsPerHour:0} h")
-        : TickLengths.FormatSetting(seconds);
+    public static string FormatHorizon(double seconds) => seconds switch
+    {
+        _ when TickLengths.Divides(TimeSpan.SecondsPerHour, seconds) =>
+            FormattableString.Invariant($"{seconds / TimeSpan.SecondsPerHour:0} h"),
+        _ when TickLengths.Divides(TimeSpan.SecondsPerMinute, seconds) =>
+            FormattableString.Invariant($"{seconds / TimeSpan.SecondsPerMinute:0} min"),
+        _ => TickLengths.FormatSetting(seconds),
+    };
 
     /// <summary>Returns the campaign with the new horizon.</summary>
     internal Campaign ApplyTo(Campaign campaign) => campaign with

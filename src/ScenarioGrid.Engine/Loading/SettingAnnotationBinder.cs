@@ -53,7 +53,7 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
             .ToDictionary(entry => entry.Key, entry => ReadLabel(entry) ?? entry.Key, StringComparer.Ordinal);
     }
 
-    /// <summary>Lists the keys of parameters, which have an owner, unlike options and substitutions.</summary>
+    /// <summary>Lists the total cost and the parameters, which have an owner, unlike options and substitutes.</summary>
     private static HashSet<string> ListInputKeys(SpecMap root)
     {
         var sections = root.Entries.Where(entry => entry.Key is "uncertainties" or "assumptions")
@@ -61,7 +61,7 @@ internal sealed class SettingAnnotationBinder(BoundScenario system, KeyReader ke
         var cases = sections.SelectMany(section => section.Entries).Where(entry => entry.Key == "cases")
             .Select(entry => entry.Value).OfType<SpecList>().SelectMany(list => list.Items).OfType<SpecMap>();
         var all = sections.Concat(cases).SelectMany(map => map.Entries).Select(entry => entry.Key);
-        return [.. all.Where(key => key.Contains('.', StringComparison.Ordinal))];
+        return [.. all.Where(key => key.Contains('.', StringComparison.Ordinal)), SumBinder.Total];
     }
 
     /// <summary>Adds the owner to default labels that would otherwise be equal.</summary>

@@ -20,7 +20,7 @@ internal sealed class SumBinder(
     CaseMeasures cases, Func<SpecScalar, string, string, int?> find)
 {
     /// <summary>Name of the measure that totals the cost breakdown.</summary>
-    private const string Total = "totalCost";
+    internal const string Total = "totalCost";
 
     /// <summary>Names of the columns of the paths table that are not measures.</summary>
     private static readonly string[] ReservedColumns = ["cell", "path", "settings"];

@@ -74,7 +74,12 @@ public sealed partial class CampaignSchema
 
     private static JsonObject StepLimits() => MapOf(WithRequired(Map(("step", Scalar())), "step"));
 
-    private static JsonObject Labels() => SettingsMap("The names of settings in reports.", minCount: 0);
+    private static JsonObject Labels()
+    {
+        var labels = SettingsMap("The names of settings in reports.", minCount: 0);
+        labels["patternProperties"]![$"^{SumBinder.Total}$"] = Scalar();
+        return labels;
+    }
 
     private static JsonObject Goals() => new()
     {

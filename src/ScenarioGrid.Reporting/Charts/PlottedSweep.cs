@@ -24,7 +24,7 @@ internal sealed record PlottedMetric(Metric Metric, Func<ConfigurationSummary, R
 /// <summary>The configurations of a summary, arranged around the reported one.</summary>
 internal sealed class PlottedSweep
 {
-    public const string HollowLegend = " Hollow: cases skipped.";
+    public const string HollowLegend = " Hollow: only a bound.";
 
     private const int MaxDrawn = 500;
     private const int MaxTooltipMetrics = 6;

@@ -34,7 +34,8 @@ internal static class SpreadChart
                 .Select(other => other.Mean).FirstOrDefault();
             var after = GetMean(sweep.Reported.Cell);
             double? before = today is null ? null : GetMean(today.Cell);
-            var text = before is { } mean ? $"{Format(mean)} → {Format(after)}" : Format(after);
+            var sign = loss.IsPartial ? "≥" : "";
+            var text = before is { } mean ? $"{sign}{Format(mean)} → {sign}{Format(after)}" : sign + Format(after);
             return new SpreadLoss(loss.Instance, loss.Type, before, after, text)
             {
                 Chain = loss.Chain,
@@ -47,6 +48,7 @@ internal static class SpreadChart
         var type = plot.Losses.DistinctBy(loss => loss.Type).Count() == 1 ? plot.Losses[0].Type : "losses";
         var change = today is null ? "" : $", today → {sweep.FindRole(sweep.Reported.Cell)?.ToLowerInvariant()}";
         var scope = others.Count > MaxLosses ? $" Largest {MaxLosses} of {others.Count}." : "";
+        scope += ranked[0].IsPartial ? " Cut off at the horizon." : "";
         return new Chart(
             "spread", "Where the loss spreads", $"Mean {type}{change}. Losses can overlap.{scope}", [plot]);
     }

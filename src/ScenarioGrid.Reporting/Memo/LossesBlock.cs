@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;
@@ -18,10 +19,12 @@ internal sealed class LossesBlock
     private readonly MemoContext _context;
     private readonly IReadOnlyList<EvaluatedCell> _cells;
     private readonly ILookup<long, InstanceLoss> _losses;
+    private readonly HorizonCut _horizon;
 
     public LossesBlock(MemoContext context)
     {
         _context = context;
+        _horizon = new HorizonCut(context.Data);
         _cells = ProposalSummary.GetComparedCells(context);
         _losses = _cells.SelectMany(context.Data.RankLosses, (cell, loss) => (cell.Index, Loss: loss))
             .ToLookup(entry => entry.Index, entry => entry.Loss);
@@ -71,6 +74,7 @@ internal sealed class LossesBlock
         var sentences = types.Take(MaxTotals).Select(type =>
             $"{Prose.Capitalise(type.Key)} ({Prose.Count(type.Count(), "instance")}): {GetTotal(type.Key)}.").ToList();
         sentences.Add(types.Count > 1 ? "These base-case means can overlap, so do not add them." : "Base case.");
+        sentences.AddRange(_horizon.CutsScenario ? ["The horizon cuts them off, so they may be far larger."] : []);
         return new MemoNote("Mean losses", string.Join(' ', sentences));
     }
 
@@ -90,6 +94,6 @@ internal sealed class LossesBlock
     private string Compare(Func<long, double> getValue) => _cells.Select(cell => FormatLoss(getValue(cell.Index)))
         .Distinct().Aggregate((from, to) => Figures.Join(from, "\u2192", to));
 
-    private static string FormatLoss(double dollars) =>
-        Figures.FormatDollars(Math.Abs(dollars) < InstanceLoss.MinLoss ? 0 : dollars);
+    private string FormatLoss(double dollars) =>
+        _horizon.Sign + Figures.FormatDollars(Math.Abs(dollars) < InstanceLoss.MinLoss ? 0 : dollars);
 }

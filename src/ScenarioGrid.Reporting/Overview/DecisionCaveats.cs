@@ -27,7 +27,16 @@ internal sealed class DecisionCaveats(
     {
         if (summary.Limits.Count == 0)
         {
-            yield return Caveat("no-limits", Open, "No limits are set, so nothing can fail");
+            var basis = _data.Recommendation?.PrimaryObjective is { } first && summary.Counts.Total > 1
+                ? $"; ranked by {summary.Objectives[first].ShortLabel}"
+                : "";
+            yield return Caveat("no-limits", Open, $"No limits are set, so nothing can fail{basis}");
+        }
+
+        if (summary is { Reported.Role: CellRole.Closest, Limits.Count: > 1 } && reported.Status == RunStatus.Fail)
+        {
+            const string Detail = "The scenario counts before the stress cases.";
+            yield return Caveat("closest", Open, "Closest means the smallest breaches, not the fewest", Detail);
         }
 
         if (reported.Reason == CellReason.LowersRisk || (cell.IsRiskReduction && !_data.HoldsEveryCheck(cell)))
@@ -121,12 +130,16 @@ internal sealed class DecisionCaveats(
     private LabelledFinding? Explain(Metric limit, LimitSpec spec, Reading reading) => reading switch
     {
         { Source: ReadingSource.AfterHorizon, Mark: Verdict.Pass } =>
-            Caveat("later-loss", StillAtRisk, $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon"),
+            Caveat("later-loss", StillAtRisk, $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon")
+                .With("loss", spec.IsUpper && limit.Unit == "USD" ? reading.Value : null),
         { IsInfinite: true } when context.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy =>
             Caveat(
             "figure-unbounded", Open, $"Nothing bounds the {limit.ShortLabel}", advice: $"{Prose.Capitalise(remedy)}."),
         { Mark: not Verdict.Undecided } => null,
         { Value: double.NaN } => Caveat("limit-without-data", Open, $"No path shows the {limit.ShortLabel}"),
+        { Source: ReadingSource.Simulation } when double.IsInfinity(reading.Value) => Caveat(
+            "limit-not-finite", Open, $"{limit.Label} has no finite value",
+            advice: "Remove the term that never ends, or limit it in a case in which it does."),
         _ when spec.CoversEveryPath() => Caveat(
             "limit-on-extreme", Open, "No number of paths can confirm a maximum or a minimum",
             advice: "Limit a percentile instead."),
@@ -146,7 +159,7 @@ internal sealed class DecisionCaveats(
                 var subject = isJudged ? context.Name(open) : Name(open);
                 var note = MorePathsNote.Create(context.Campaign, paths, subject, context.RunFolder);
                 var topic = isJudged && !open.IsRiskReduction ? Open : Background;
-                var finding = Caveat("more-paths", topic, "Too close to call on these paths", advice: note.Text)
+                var finding = Caveat("more-paths", topic, "Too few paths to decide", advice: note.Text)
                     .With("paths", paths);
                 return [finding with { Cell = open.Index, Command = note.Command }];
             }
@@ -209,7 +222,7 @@ internal sealed class DecisionCaveats(
         };
         double? value = null;
         if (configuration.BindingLimit is { } index
-            && configuration.Limits[index] is { Mark: not Verdict.Pass } reading)
+            && configuration.Limits[index] is { Mark: Verdict.Fail or Verdict.Undecided } reading)
         {
             var limit = summary.Limits[index];
             var place = SettingLabels.ToLowerCase(ReadingText.NameCase(reading));

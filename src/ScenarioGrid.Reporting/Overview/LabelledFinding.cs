@@ -13,12 +13,12 @@ public enum FindingTopic
     Open,
 
     Warning,
+    StillAtRisk,
     LimitReached,
 
     /// <summary>A configuration with a better objective, and the reason why it is not recommended.</summary>
     PassedOver,
 
-    StillAtRisk,
     Assumed,
     NotTested,
 

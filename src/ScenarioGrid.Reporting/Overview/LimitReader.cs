@@ -22,6 +22,8 @@ internal sealed class LimitReader(ReportData data)
 
     public Metric[] Limits { get; } = Metric.FromLimits(data.Campaign);
 
+    public HorizonCut Horizon { get; } = new(data);
+
     private IReadOnlyList<StressCase> StressCases => data.Campaign.StressCases.All;
 
     /// <summary>Returns the figures of each limit, starting with that of the scenario.</summary>
@@ -32,7 +34,13 @@ internal sealed class LimitReader(ReportData data)
         List<Reading> ReadLimit(int limit)
         {
             Reading[] all = [.. results[limit].Select(Read), .. ComputeSkipped(cell, limit)];
-            return [.. all.Concat(ReadChecks(cell, limit)).Select(WithholdPass)];
+            var checks = ReadChecks(cell, limit).ToList();
+            var later = checks.FindAll(check => check.Source == ReadingSource.AfterHorizon);
+            var isCut = !Limits[limit].IsExact && Horizon.CutsLimit(cell.Index, limit);
+            bool Grows(Reading reading) =>
+                later.Exists(end => end.StressCase == reading.StressCase && end.Headroom < reading.Headroom);
+            var stated = all.Select(reading => isCut || Grows(reading) ? HorizonCut.ToBound(reading) : reading);
+            return [.. stated.Concat(checks).Select(WithholdPass)];
         }
 
         return [.. Enumerable.Range(0, Limits.Length).Select(ReadLimit)];
@@ -48,6 +56,7 @@ internal sealed class LimitReader(ReportData data)
         var knownCases = StressCases.Count(stressCase => !isConstant || stressCase.Settings is not null);
         var isPartial = cell.StressCases.Count < StressCases.Count && !(isExact && cases.Count > knownCases);
         var isOpen = isPartial || (cell.IsStopped && !isExact);
+        isPartial |= worst.IsPartial;
         return worst with { IsPartial = isPartial, Mark = isOpen && worst.Mark != Verdict.Fail ? null : worst.Mark };
     }
 

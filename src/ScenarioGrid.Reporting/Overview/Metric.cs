@@ -63,7 +63,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
         var label = Criterion.GetLabel(campaign, measure, statistic);
         return new Metric(name, label, campaign.GetGoal(measure), campaign.GetUnit(measure, statistic))
         {
-            ShortLabel = Prose.RemoveArticle(spec.Port.DisplayName),
+            ShortLabel = Prose.RemoveArticle(MeasureLabels.GetNoun(campaign, spec)),
             IsExact = spec.IsExact,
         };
     }
@@ -99,7 +99,8 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
         {
             double.NaN => IsExact ? "unknown" : "not observed",
             double.PositiveInfinity when UnitInfo == Second.Info => "never ends",
-            double.PositiveInfinity or double.NegativeInfinity => "unbounded",
+            double.PositiveInfinity => "unbounded",
+            double.NegativeInfinity => "minus infinity",
             _ when BookFigures.IsAssetUnit(UnitInfo) => BookFigures.Format(value, UnitInfo),
             _ when IsExact => Figures.Format(value, UnitInfo, limits),
             _ => Figures.FormatSampled(value, UnitInfo, limits),

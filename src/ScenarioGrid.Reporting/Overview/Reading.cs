@@ -25,6 +25,9 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
     /// <summary>True for an endless wait or an unbounded amount, whose value is null in JSON.</summary>
     public bool IsInfinite => double.IsPositiveInfinity(Value);
 
+    /// <summary>True for a sum that subtracts an infinite term. Its value is null in JSON too.</summary>
+    public bool IsMinusInfinity => double.IsNegativeInfinity(Value);
+
     /// <summary>The comparison of the interval with the limit, or null if it shows nothing.</summary>
     public Verdict? Mark { get; init; }
 
@@ -46,7 +49,7 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
     /// <summary>The number of paths behind the estimate. It is 0 for a figure from a check.</summary>
     public int Paths { get; init; }
 
-    /// <summary>True if stress cases were skipped, so that the worst case may be worse.</summary>
+    /// <summary>True for a bound: stress cases were skipped, or the horizon cut the figure off.</summary>
     public bool IsPartial { get; init; }
 
     /// <summary>The headroom relative to the limit.</summary>

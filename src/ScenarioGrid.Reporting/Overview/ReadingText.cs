@@ -24,11 +24,14 @@ public static class ReadingText
     /// <summary>Formats a figure without its mark. One that is too close to call has its interval.</summary>
     public static string FormatValue(Metric metric, Reading reading)
     {
-        var value = metric.Format(reading.Value);
+        var value = metric.Format(reading.Value) + (reading.IsMedian ? " (median)" : "");
+        var adverseEnd = metric.IsHigherBetter == true ? reading.Low : reading.High;
+        var isSampled = reading.Source is ReadingSource.Simulation or ReadingSource.Tactic;
         return reading switch
         {
             _ when !double.IsFinite(reading.Value) => value,
-            { IsPartial: true } => $"{(metric.IsHigherBetter == true ? '≤' : '≥')} {value}",
+            { IsPartial: true } => FormatBound(metric, reading, value),
+            { Mark: Verdict.Undecided } when isSampled && double.IsInfinity(adverseEnd) => $"{value} (too few paths)",
             { Mark: Verdict.Undecided } when metric.FormatInterval(reading) is [_, ..] range => $"{value} ({range})",
             { Headroom: null, Value: not 0, Low: double.NegativeInfinity, High: double.PositiveInfinity } =>
                 $"~{value}",
@@ -44,6 +47,7 @@ public static class ReadingText
     public static string FormatUse(Metric metric, Reading reading) => reading switch
     {
         _ when !double.IsFinite(reading.Value) => "",
+        { IsPartial: true, Headroom: >= 0 } => "",
         { Share: >= 10 and var share } => $"{Figures.FormatSampled(share, Number.Info)}×",
         { Share: > 0.99 and < 1 } => "99%",
         { Share: > 1 and < 1.01 } => "101%",
@@ -84,5 +88,13 @@ public static class ReadingText
         CellRole.Current => "Today",
         CellRole.Scenario => "Result",
         _ => Prose.Capitalise(JsonValues.ToCode(code).Replace('-', ' ')),
+    };
+
+    private static string FormatBound(Metric metric, Reading reading, string value) => reading switch
+    {
+        _ when metric.IsHigherBetter == true => $"≤ {value}",
+        { Value: 0 } => $"{value} so far",
+        { Value: 1, High: 1 } when metric.UnitInfo.IsCompatibleWith(Fraction.Info) => value,
+        _ => $"≥ {value}",
     };
 }

@@ -39,6 +39,14 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         return [.. ListExposures(), .. totalLosses, .. ListDowntime(), .. ListUncovered(), .. precision];
     }
 
+    /// <summary>Returns the dollars that a finding leaves at risk, or 0 if it names none.</summary>
+    public static double GetAmount(LabelledFinding finding) => finding switch
+    {
+        { Topic: not StillAtRisk } => 0,
+        { Code: "largest-route" } => finding.Figures.GetValueOrDefault("takes", double.PositiveInfinity),
+        _ => finding.Figures.Where(figure => figure.Key is "loss" or "es99" or "stake").Sum(figure => figure.Value),
+    };
+
     private static string Dollars(double? value) => Figures.Compact(Figures.FormatIfKnown(value, Usd.Info));
 
     private IEnumerable<LabelledFinding> ListExposures()
@@ -57,9 +65,10 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         if (routes.MaxBy(item => item.Route.Takes) is { Route: var route, Instance: var instance })
         {
             var needs = Figures.Compact(RoutesBlock.FormatNeeds(route));
-            var text = $"{Dollars(route.Takes)} by {instance} {route.Name} ({needs})";
+            var text = $"{Dollars(route.Takes)} on average by {instance} {route.Name} ({needs})";
             yield return Caveat(
-                "largest-route", StillAtRisk, text, "This is the largest listed theft before any shock.")
+                "largest-route", StillAtRisk, text,
+                "This is the largest listed theft before any shock. One theft can take more.")
                 .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes);
         }
 
@@ -84,10 +93,11 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
     {
         var losses = UncoveredLoss.Find(_data.Plan, _data, cell);
         var largest = losses.DistinctBy(loss => loss.Bearer).Take(MaxBearers).ToList();
+        var sign = new HorizonCut(_data).Sign;
         foreach (var loss in losses)
         {
-            var text = $"{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} ({loss.Measure.Port.DisplayName})";
-            var detail = $"No limit covers {loss.Measure.Name}. This is the mean of the worst 1 % of paths.";
+            var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} ({loss.Measure.Port.DisplayName})";
+            var detail = $"No limit covers {loss.Measure.Name}. Mean of the worst 1 % of paths, up to the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;
             yield return Caveat("uncovered-loss", topic, text, detail).About(loss.Measure.Name, cell.Index)
                 .With("mean", loss.Mean).With("es99", loss.ExpectedShortfall) with { Parent = loss.Bearer };

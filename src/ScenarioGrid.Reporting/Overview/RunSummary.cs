@@ -122,7 +122,7 @@ public sealed record VariedParameter([property: JsonIgnore] Axis Axis)
     /// <summary>Formats a value, as in "$12M". It omits a token that the label names.</summary>
     public string Format(double value)
     {
-        var text = ConfigurationText.FormatValue(Axis, value);
+        var text = value == 0 && Unit == "s" ? "0" : ConfigurationText.FormatValue(Axis, value);
         var namesToken = Axis.Unit is { } unit && BookFigures.IsAssetUnit(unit) && Label.Contains(unit.Symbol);
         return Figures.Compact(namesToken ? BookFigures.RemoveSymbol(text, Axis.Unit!) : text);
     }
@@ -133,4 +133,5 @@ public sealed record ExactEffect(Metric Measure, double Before, double After);
 
 /// <summary>One loss of one instance in the scenario, in dollars. Losses of different types can overlap.</summary>
 public sealed record LossByInstance(
-    long Cell, string Instance, string? Chain, string Measure, string Type, double Mean, double Es99);
+    long Cell, string Instance, string? Chain, string Measure, string Type, double Mean, double Es99,
+    bool IsPartial = false);

@@ -83,8 +83,7 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
             "") =>
             findings.AddRange(ForAll(subjects, Caveat(code, topic, text, detail)));
 
-        Add(instances.Where(spec => spec.FilledCaps.Any()), "caps-filled", Assumed,
-            "Caps are filled with new positions");
+        Add(instances.Where(spec => spec.FilledCaps.Any()), "caps-filled", Assumed, "Any room under a cap is used");
         var used = instances.IntersectBy(Lenders.SelectMany(GetLinks), spec => spec.Name).ToList();
         var oracles = used.Where(spec => FixedOracles.Contains(spec.Kind.Name));
         FindingTopic GetTopic(InstanceSpec feed) => _change?.ConcernsOracle(feed.Name) == false ? Background : Assumed;
@@ -193,6 +192,15 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
         if (cell.StressCases.Count == 0)
         {
             yield return Caveat("stress-not-tested", NotTested, "Harsher scenarios");
+        }
+
+        var cases = _campaign.StressCases.All;
+        if (cases.Any(c => c.Settings is null) && cases.Any(c => c is { Settings: not null, Uncertainty: < 0 }))
+        {
+            yield return Caveat(
+                "cases-not-combined", NotTested, "Listed cases combined",
+                "The case with all uncertainties at their worst leaves out the entries under uncertainties.cases.",
+                "List a combination there to test it.");
         }
 
         var books = _campaign.Instances.SelectMany(spec => spec.Kind.Data).OfType<PositionBook>();

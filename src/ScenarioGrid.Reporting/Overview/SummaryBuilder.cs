@@ -41,7 +41,7 @@ internal sealed class SummaryBuilder(MemoContext context)
             Recommendation = new RecommendationSummary(_data),
             Reported = reported,
             Columns = columns,
-            Scenario = reported is null ? [] : DescribeScenario(reported.Configuration),
+            Scenario = reported is null ? [] : DescribeScenario(reported.Configuration, columns[0]),
             Parameters = [.. _data.Axes.Select(axis => new VariedParameter(axis))],
             Limits = reported is null ? _reader.Limits : SolveLimits(reported.Configuration, all),
             TightestFirst = [.. Enumerable.Range(0, readings.Count).OrderBy(limit => readings[limit].Slack)],
@@ -71,6 +71,7 @@ internal sealed class SummaryBuilder(MemoContext context)
             findings.AddRange(new DecisionCaveats(context, summary, cell, reported.Configuration).List());
             findings.AddRange(new RiskCaveats(context, cell).List());
             findings.AddRange(new ScopeCaveats(context, cell).List());
+            findings.AddRange(_reader.Horizon.Exists ? [DescribeCut(summary)] : []);
             var hasRoutes = _data.GetExposure(cell).Routes.Count > 0;
             checks.AddRange(CheckState.List(_data.Outcome, cell.WithoutInherited ?? cell, hasRoutes));
         }
@@ -80,8 +81,19 @@ internal sealed class SummaryBuilder(MemoContext context)
         return summary with
         {
             Checks = summary.Limits.Count > 0 ? checks : [],
-            Findings = [.. findings.OrderBy(finding => finding.Topic)],
+            Findings = [.. findings.OrderBy(finding => finding.Topic).ThenByDescending(RiskCaveats.GetAmount)],
         };
+    }
+
+    private LabelledFinding DescribeCut(RunSummary summary)
+    {
+        var horizon = _reader.Horizon;
+        var isShown = horizon.CutsScenario
+            || summary.Columns.Any(column => summary.TightestFirst.Any(limit => horizon.CutsLimit(column.Cell, limit)));
+        return LabelledFinding.Caveat(
+            "figures-cut-off", isShown ? FindingTopic.Warning : FindingTopic.Background,
+            "Figures with ≥, ≤ or \"so far\" stop at the horizon; losses go on",
+            "They cannot be compared with completed figures.", "A longer horizon completes them.");
     }
 
     private ConfigurationSummary Summarise(CellResult result)
@@ -104,7 +116,7 @@ internal sealed class SummaryBuilder(MemoContext context)
         return configuration with
         {
             Limits = [.. cases.Select(readings => _reader.FindWorst(cell, readings))],
-            Objectives = [.. _objectives.Zip(cell.Objectives, (objective, estimate) => objective.Read(estimate))],
+            Objectives = [.. cell.Objectives.Select(ReadObjective)],
             LimitsByCase = _compared.Any(compared => compared.Index == number) ? cases : [],
             StoppedEarly = cell.IsStopped || cell.StressCases.Count < _campaign.StressCases.All.Count,
             OnFrontier = _data.IsOnFrontier(number),
@@ -112,6 +124,9 @@ internal sealed class SummaryBuilder(MemoContext context)
             IsRecommended = isChosen && _data.Action != RecommendedAction.None,
         };
     }
+
+    private Reading ReadObjective(Estimate estimate, int index) =>
+        _objectives[index].Read(estimate) with { IsPartial = _reader.Horizon.CutsObjective(index) };
 
     /// <summary>Compares with today or, without a current configuration, with the nearest failures.</summary>
     private List<ComparedColumn> ChooseColumns(List<ConfigurationSummary> all)
@@ -159,22 +174,32 @@ internal sealed class SummaryBuilder(MemoContext context)
         return [.. _reader.Limits.Select((limit, index) => limit with { ReachedAt = Solve(index) })];
     }
 
-    private List<ScenarioCase> DescribeScenario(ConfigurationSummary reported)
+    private List<ScenarioCase> DescribeScenario(ConfigurationSummary reported, ComparedColumn first)
     {
         var stated = new StressPhrases(new ScenarioInputs(_campaign, reported.Settings));
-        var cases = _campaign.NamedCases.Select(named => new ScenarioCase(named.Name, stated.List(named))).ToList();
-        var stressCases = reported.Limits.OrderBy(reading => reading.Slack).Select(reading => reading.StressCase);
+        var cases = _campaign.NamedCases.Select(named => new ScenarioCase(named.Name, stated.List(named)));
+        var today = first.Role == CellRole.Current ? first.Configuration.Limits : [];
+        var failures = today.Where(reading => reading.Mark == Verdict.Fail)
+            .ExceptBy(reported.Limits.Select(reading => reading.StressCase), reading => reading.StressCase);
+        return [.. cases, .. DescribeWorst(reported, reported.Limits), .. DescribeWorst(first.Configuration, failures)];
+    }
+
+    /// <summary>Describes the stress case of the worst figure that has one.</summary>
+    private ScenarioCase[] DescribeWorst(ConfigurationSummary shown, IEnumerable<Reading> readings)
+    {
+        var stressCases = readings.OrderBy(reading => reading.Slack).Select(reading => reading.StressCase);
         if (stressCases.OfType<string>().FirstOrDefault() is not { } name
-            || !_reader.GetUncertainties(reported.Cell).TryGetValue(name, out var levels))
+            || !_reader.GetUncertainties(shown.Cell).TryGetValue(name, out var levels))
         {
-            return cases;
+            return [];
         }
 
+        var stated = new StressPhrases(new ScenarioInputs(_campaign, shown.Settings));
         var sweep = _campaign.Sweep with { Axes = [.. _data.Axes, .. _campaign.StressCases.Axes] };
         var varied = _campaign with { Sweep = sweep };
         IEnumerable<string> Restate(double[] uncertainties)
         {
-            var stressed = new StressPhrases(new ScenarioInputs(varied, [.. reported.Settings, .. uncertainties]));
+            var stressed = new StressPhrases(new ScenarioInputs(varied, [.. shown.Settings, .. uncertainties]));
             return _campaign.NamedCases.SelectMany(named => stressed.List(named).Except(stated.List(named)));
         }
 
@@ -183,13 +208,13 @@ internal sealed class SummaryBuilder(MemoContext context)
         bool IsShown(int axis) => Restate([.. baseValues.Select((value, i) => i == axis ? levels[i] : value)]).Any();
         double[] others = [.. baseValues.Select((value, axis) => IsShown(axis) ? value : levels[axis])];
         var stresses = Restate(levels).Union(StressCaseText.ListChanges(_campaign, others));
-        return [.. cases, new ScenarioCase(name, [.. stresses], IsStressCase: true)];
+        return [new ScenarioCase(name, [.. stresses], IsStressCase: true)];
     }
 
     private IEnumerable<LossByInstance> ListLosses(EvaluatedCell cell) =>
         _data.RankLosses(cell).Where(loss => loss.IsMaterial).Select(loss => new LossByInstance(
             cell.Index, loss.Instance.Name, InstanceLoss.GetChain(loss.Instance), loss.Measure, loss.Type, loss.Mean,
-            loss.ExpectedShortfall));
+            loss.ExpectedShortfall, _reader.Horizon.CutsScenario));
 
     /// <summary>Returns the business that full caps admit, for a proposal whose gain no book shows.</summary>
     private ExactEffect[] CompareCapacity()

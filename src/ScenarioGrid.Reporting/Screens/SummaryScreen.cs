@@ -38,10 +38,31 @@ public sealed record MetricRow(Metric Metric, IReadOnlyList<Reading> Readings, R
     /// <summary>The share of the limit that is used, or its headroom.</summary>
     public string Used => ReadingText.FormatUse(Metric, Reported);
 
-    /// <summary>The worst case, followed by today's if that is another.</summary>
-    public string Case => Today is null || ReadingText.NameCase(Today) == ReadingText.NameCase(Reported)
-        ? ReadingText.NameCase(Reported)
-        : $"{ReadingText.NameCase(Reported)} (today: {SettingLabels.ToLowerCase(ReadingText.NameCase(Today))})";
+    /// <summary>The reported configuration's figure in every case. It is empty for an objective.</summary>
+    public IReadOnlyList<Reading> Cases { get; init; } = [];
+
+    /// <summary>The worst case, followed by today's if that is another. Of tied cases, today's is named.</summary>
+    public string Case
+    {
+        get
+        {
+            var own = ReadingText.NameCase(Reported);
+            if (Reported.Source == ReadingSource.Assumptions
+                && Cases.Where(r => r.Source != ReadingSource.Assumptions).MinBy(r => r.Slack) is { } stated)
+            {
+                return $"{own} (as assumed: {ReadingText.Format(Metric, stated).Text})";
+            }
+
+            if (Reported.Source == ReadingSource.AfterHorizon && Today is { IsPartial: true })
+            {
+                return $"{own} (today: cut off)";
+            }
+
+            var today = ReadingText.NameCase(Today ?? Reported);
+            var isTied = Cases.Any(r => r.Value == Reported.Value && ReadingText.NameCase(r) == today);
+            return own == today || isTied ? today : $"{own} (today's worst: {SettingLabels.ToLowerCase(today)})";
+        }
+    }
 }
 
 /// <summary>The first screen as formatted text, which the terminal, the post and the report lay out.</summary>
@@ -122,23 +143,26 @@ public sealed class SummaryScreen(RunSummary summary)
         }
     }
 
-    private static MemoValue CreateBadge(string subject, RunStatus status)
+    private MemoValue CreateBadge(string subject, RunStatus status)
     {
+        var isOnlyDraft = summary.Findings.Where(f => f.Topic == FindingTopic.Open).ToList() is [{ Code: "draft" }];
         var badge = status switch
         {
             RunStatus.Pass => new MemoValue("passes", Verdict.Pass),
             RunStatus.Fail => new MemoValue("fails", Verdict.Fail),
+            RunStatus.Conditional when isOnlyDraft => new MemoValue("holds (draft)", Verdict.Undecided),
             _ => new MemoValue(status.ToCode().Replace('-', ' '), Verdict.Undecided),
         };
         var words = Prose.Capitalise($"{subject} {badge.Text}".TrimStart());
         return badge with { Text = $"{ReadingText.GetSymbol(badge.Verdict)} {words}" };
     }
 
-    private static LabelledRow Describe(ScenarioCase scenario)
+    private LabelledRow Describe(ScenarioCase scenario)
     {
+        var isReported = summary.Reported?.Configuration.Limits.Any(r => r.StressCase == scenario.Name) ?? true;
         var label = scenario switch
         {
-            { IsStressCase: true } => "Stress case",
+            { IsStressCase: true } => isReported ? "Stress case" : "Today fails if",
             { Name: "" } => "Scenario",
             _ => $"Case {scenario.Name}",
         };
@@ -201,9 +225,18 @@ public sealed class SummaryScreen(RunSummary summary)
         }
     }
 
-    private string GetHeading(ComparedColumn column) => column.Parameter is { } axis
-        ? $"{ReadingText.GetLabel(column.Role)}: {summary.Parameters[axis].Format(column.Configuration.Settings[axis])}"
-        : ReadingText.GetLabel(column.Role);
+    private string GetHeading(ComparedColumn column, int position)
+    {
+        var role = ReadingText.GetLabel(column.Role);
+        if (column.Parameter is not { } axis)
+        {
+            return role;
+        }
+
+        var parameter = summary.Parameters[axis];
+        var name = position == 0 && Headline.Count > 1 ? $"{SettingLabels.ToLowerCase(parameter.Label)} " : "";
+        return $"{role}: {name}{parameter.Format(column.Configuration.Settings[axis])}";
+    }
 
     private IEnumerable<MetricRow> ListRows()
     {
@@ -219,7 +252,8 @@ public sealed class SummaryScreen(RunSummary summary)
             Estimate.Exact(configuration.Cell == reported.Cell ? effect.After : effect.Before, paths: 1)));
 
         // An objective that also has a limit would give a second figure for the same loss.
-        var limits = summary.TightestFirst.Select(index => Compare(summary.Limits[index], c => c.Limits[index]));
+        var limits = summary.TightestFirst.Select(index => Compare(summary.Limits[index], c => c.Limits[index])
+            with { Cases = reported.Configuration.LimitsByCase.ElementAtOrDefault(index) ?? [] });
         var objectives = summary.Objectives.Select((objective, index) => Compare(objective, c => c.Objectives[index]))
             .Where(row => summary.Limits.All(limit => limit.Label != row.Metric.Label));
         return [.. limits, .. summary.Effects.Select(CompareEffect), .. objectives];

@@ -24,7 +24,7 @@ public static class SummaryTables
         table.AddFigures("Limit", row => row.Metric.FormatLimit());
         table.AddFigures("Used", row => row.Used);
         table.AddFigures("95% interval", row => row.Metric.FormatInterval(row.Reported));
-        table.AddText("Case", row => row.Case);
+        table.AddText("Figure from", row => row.Case);
         return new MemoBlock("limits", "Limits and objectives", table.Build(), []);
     }
 
@@ -80,7 +80,7 @@ public static class SummaryTables
 
         var table = new TableBuilder<(int Limit, string Case)>(rows.Distinct());
         table.AddText("Measure", row => summary.Limits[row.Limit].Label);
-        table.AddText("Case", row => row.Case);
+        table.AddText("Figure from", row => row.Case);
         foreach (var column in columns)
         {
             table.Add(

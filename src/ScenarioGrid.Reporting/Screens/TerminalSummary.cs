@@ -81,6 +81,7 @@ public sealed class TerminalSummary(ReportData data, string? runFolder = null)
     }
 
     private static string DrawBar(MetricRow row) => row.Reported.Share is { } share and not double.NaN
+        && row.Reported is not { IsPartial: true, Headroom: >= 0 }
         ? new string('━', (int)(Math.Clamp(share, 0, 1) * BarWidth)).PadRight(BarWidth, '·')
         : "";
 

@@ -221,6 +221,7 @@ public class RunSummaryTests
 
         Assert.Equal(passes, summary.Configurations.Count(c => c.Status == RunStatus.Pass));
         Assert.Equal(passes, new SummaryScreen(summary).Badges.Count(badge => badge.Verdict == Verdict.Pass));
+        Assert.Equal(isDraft, new SummaryScreen(summary).Title.Contains("draft"));
     }
 
     [Fact]
@@ -230,6 +231,75 @@ public class RunSummaryTests
 
         Assert.Equal(MeasureGoal.CapitalEfficiency, Summarise(outcome).Limits[0].Goal);
         Assert.ThrowsAny<Exception>(() => Create([], uncertainties: "goals: {vaults.badDebt: safety}"));
+    }
+
+    [Theory]
+    [InlineData(true, "≥ $2M")]
+    [InlineData(false, "$2M ✓")]
+    public void A_figure_that_the_horizon_cut_off_is_a_bound_without_a_tick(bool grows, string other)
+    {
+        var row = new CaseCheck(CaseId.Base, PassCheck.Horizon, CaseOutcome.Holds)
+        {
+            LaterValues = grows ? [new LaterValue(0, 7e6)] : [],
+        };
+        var evidence = new DecisionEvidence { Checks = [new(2, row.Check, [row])] };
+
+        var summary = Summarise(Create([1e6, 2e6, 3e6], evidence: evidence));
+
+        string Format(int cell) => ReadingText.Format(summary.Limits[0], summary.Configurations[cell].Limits[0]).Text;
+        Assert.Equal((other, grows ? "$7M ✓" : "$3M ✓"), (Format(1), Format(2)));
+        Assert.Equal(grows, summary.Configurations[2].Objectives[0].IsPartial);
+        Assert.Equal(grows, summary.Losses[0].IsPartial);
+        Assert.Equal(grows, summary.Find("figures-cut-off").Count == 1);
+    }
+
+    [Fact]
+    public void The_largest_remaining_risk_ranks_first()
+    {
+        var route = LabelledFinding.Caveat("largest-route", FindingTopic.StillAtRisk, "").With("takes", 1e6);
+        var loss = LabelledFinding.Caveat("uncovered-loss", FindingTopic.StillAtRisk, "").With("es99", 5e6);
+
+        Assert.Equal((1e6, 5e6), (RiskCaveats.GetAmount(route), RiskCaveats.GetAmount(loss)));
+    }
+
+    [Fact]
+    public void A_figure_claims_no_more_than_is_known()
+    {
+        var limit = Summarise(Create([1e6, 2e6, 3e6])).Limits[0];
+        var reading = limit.Read(Known(1e6));
+        var open = reading with { High = double.PositiveInfinity, Mark = Verdict.Undecided };
+
+        Assert.Equal("minus infinity", limit.Format(double.NegativeInfinity));
+        Assert.Equal("$1M (median)", ReadingText.FormatValue(limit, reading with { IsMedian = true }));
+        Assert.Equal("$1M (too few paths)", ReadingText.FormatValue(limit, open));
+        Assert.Empty(ReadingText.FormatUse(limit, reading with { IsPartial = true }));
+    }
+
+    [Fact]
+    public void Of_tied_cases_the_one_that_fails_today_is_shown()
+    {
+        var screen = new SummaryScreen(Summarise(Create([0, 2e6, 3e6], stressFactor: 5)));
+
+        Assert.Equal("Vaults debt 200M USD", screen.Rows[0].Case);
+        Assert.Equal("Today fails if", screen.Scenario[^1].Label);
+    }
+
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData(", cases: [{eth.spot: 10 USD}]", 1)]
+    public void Listed_cases_are_said_to_be_outside_the_combined_case(string listed, int findings)
+    {
+        var text = $"uncertainties: {{vaults.debt: [1B USD], pool.refillTime: [5m]{listed}}}";
+
+        Assert.Equal(findings, Summarise(Create([1, 2, 3], uncertainties: text)).Find("cases-not-combined").Count);
+    }
+
+    [Fact]
+    public void A_campaign_names_its_total_cost()
+    {
+        var outcome = Create([], uncertainties: "costs: {debt: vaults.badDebt}\nlabels: {totalCost: Cost a year}");
+
+        Assert.Equal("Cost a year, mean", Metric.FromObjectives(outcome.Campaign)[0].Label);
     }
 
     [Fact]
