@@ -65,7 +65,7 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         if (routes.MaxBy(item => item.Route.Takes) is { Route: var route, Instance: var instance })
         {
             var needs = Figures.Compact(RoutesBlock.FormatNeeds(route));
-            var text = $"{Dollars(route.Takes)} on average by {instance} {route.Name} ({needs})";
+            var text = $"About {Dollars(route.Takes)} per theft by {instance} {route.Name} ({needs})";
             yield return Caveat(
                 "largest-route", StillAtRisk, text,
                 "This is the largest listed theft before any shock. One theft can take more.")

@@ -198,7 +198,7 @@ internal sealed class ScopeCaveats(MemoContext context, EvaluatedCell cell)
         if (cases.Any(c => c.Settings is null) && cases.Any(c => c is { Settings: not null, Uncertainty: < 0 }))
         {
             yield return Caveat(
-                "cases-not-combined", NotTested, "Listed cases combined",
+                "cases-not-combined", NotTested, "Separately listed stresses, added to the others",
                 "The case with all uncertainties at their worst leaves out the entries under uncertainties.cases.",
                 "List a combination there to test it.");
         }
