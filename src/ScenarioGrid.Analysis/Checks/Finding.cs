@@ -60,6 +60,9 @@ public enum FindingCode
     ChangeNotTested,
     BufferExhausted,
     DataMissing,
+
+    /// <summary>The scenario ends before it has replayed a whole day of recorded transfers.</summary>
+    ReplayTooShort,
     NotChecked,
 
     /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>

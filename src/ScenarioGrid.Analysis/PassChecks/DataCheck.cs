@@ -49,8 +49,7 @@ internal sealed class DataCheck : IPassCheck
             if (campaign.Grid.Horizon < TransferRecord.DaySeconds && !measure.Port.HasExposure && !owner.Kind.IsAttack
                 && sources.Any(source => ReplaysTransfers(source.Kind)))
             {
-                var reason = new Finding(FindingCode.HorizonTooShort, FindingSeverity.Error) { Subject = limit.Text };
-                reason = reason.With("horizon", TransferRecord.DaySeconds);
+                var reason = new Finding(FindingCode.ReplayTooShort, FindingSeverity.Error) { Subject = limit.Text };
                 return required.Withhold(Check, CaseOutcome.NotTested, reason);
             }
         }

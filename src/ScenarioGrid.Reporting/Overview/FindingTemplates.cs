@@ -100,6 +100,8 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
             Open, $"No limit on a measure applies in {finding.Subject ?? "this campaign"}", Advice: "Add a limit."),
         FindingCode.LossNotLimited => new(
             Open, "A loss is limited only in cases without its cause", Advice: $"Add a limit on {finding.Subject}."),
+        FindingCode.ReplayTooShort => new(
+            Open, "Less than a day of the record is replayed", Advice: "Run again with a horizon of weeks."),
         FindingCode.DataMissing => new(
             Open, "A limit cannot be tested without recorded data",
             Advice: $"Name a file in {finding.Subject}, or remove that limit."),

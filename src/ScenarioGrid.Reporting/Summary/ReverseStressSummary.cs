@@ -53,7 +53,7 @@ public static class ReverseStressSummary
         // A search omits the checks on purpose, because the run that follows it makes them.
         var hidden = assessment.Findings.FirstOrDefault(finding => finding.Code is FindingCode.HorizonTooShort
             or FindingCode.BufferExhausted or FindingCode.AttackNotTested or FindingCode.CaseNotLimited
-            or FindingCode.LossNotLimited or FindingCode.DataMissing);
+            or FindingCode.LossNotLimited or FindingCode.DataMissing or FindingCode.ReplayTooShort);
         if (hidden is not null)
         {
             yield return $"{label}: the scenario hides a loss ({JsonValues.ToCode(hidden.Code)}). "

@@ -71,7 +71,8 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
         Write(rows);
         var days = (int)(rows[^1].Time / Day) + 1;
         var twice = rows.Concat(rows.Select(row => row with { Time = row.Time + days * Day })).ToList();
-        var exact = Enumerable.Range(0, days).Max(day => FollowQueue(twice, day * Day, capacity, dailyRefill));
+        var exact = Enumerable.Range(0, days).Max(
+            day => FollowQueue(twice, day * Day, capacity, dailyRefill, opened: 0));
         string[] safe = ["paths=512", "bridge.bugRate=0 /yr", "bridge.commonCause=0 /yr"];
 
         var transit = Replay(1e9, 1e9, "p50", safe);
@@ -127,7 +128,7 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
                 var replayed = FindSmallestBucket(busiest / 8, 2 * busiest);
                 foreach (var (rule, size) in new[] { ("replay", replayed), ("twice", 2 * replayed), ("day", busiest) })
                 {
-                    trials.Add((rule, size / meanDay, FollowQueue(rows, start, size, size)));
+                    trials.Add((rule, size / meanDay, FollowQueue(rows, start, size, size, opened: start)));
                 }
             }
         }
@@ -145,19 +146,19 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
         Assert.InRange(GetMedian("day") / GetMedian("replay"), 1.3, 1.7);
     }
 
-    /// <summary>Pays a month's transfers one by one from a full bucket, and returns the longest wait.</summary>
-    private static double FollowQueue(List<Row> rows, double start, double capacity, double dailyRefill)
+    /// <summary>Pays transfers one by one from a bucket that was full once. Returns a month's longest wait.</summary>
+    private static double FollowQueue(List<Row> rows, double start, double capacity, double dailyRefill, double opened)
     {
         var tokens = capacity;
-        var lastPayment = start;
+        var lastPayment = opened;
         var longest = 0.0;
-        foreach (var row in rows.Where(row => row.Time >= start && row.Time < start + Month))
+        foreach (var row in rows.Where(row => row.Time >= opened && row.Time < start + Month))
         {
             var turn = Math.Max(row.Time, lastPayment);
             tokens = Math.Min(capacity, tokens + (turn - lastPayment) / Day * dailyRefill);
             lastPayment = turn + Math.Max(row.Amount - tokens, 0) / dailyRefill * Day;
             tokens = Math.Max(tokens - row.Amount, 0);
-            longest = Math.Max(longest, lastPayment - row.Time);
+            longest = row.Time < start ? 0 : Math.Max(longest, lastPayment - row.Time);
         }
 
         return longest;

@@ -336,6 +336,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         KnownBacking[i] = Backing[i];
         InsuranceCover.Shortfall[i] = Minted[i] - Locked[i];
         PreviousPrice[i] = Price[i];
+        InheritBacklog(i);
     }
 
     /// <summary>Prepares the rolling windows and rate limits for the tick.</summary>
@@ -572,6 +573,15 @@ public sealed class Escrow(EscrowParameters p) : Part
         Minted[i] += Minted[i] * priceReturn;
         Entered[i] += change;
         PreviousPrice[i] = Price[i];
+    }
+
+    /// <summary>Starts with the bucket and the queue that the earlier days of a record have left.</summary>
+    private void InheritBacklog(int i)
+    {
+        var deficit = WithdrawalDemand.GetOpeningDeficit(i);
+        double capacity = p.Limits.BucketCapacity;
+        OutflowLimit.Tokens[i] = Vec.Max(capacity - deficit, 0);
+        Ready[i] = Vec.Clamp(deficit - capacity, 0, Minted[i]);
     }
 
     /// <summary>Queues the tick's requests, and returns the value of those that are not held as large.</summary>

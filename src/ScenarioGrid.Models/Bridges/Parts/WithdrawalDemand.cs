@@ -13,7 +13,8 @@ namespace ScenarioGrid.Models.Bridges.Parts;
 /// <para>
 /// Each path starts on a random day of the record, and continues with the first day after the last. The days keep their
 /// order, because long queues build over several. A run adds to a recorded peak, and does not multiply it. A token
-/// bucket meets each recorded transfer at its own time within the tick.
+/// bucket meets each recorded transfer at its own time within the tick. It starts with the deficit that the earlier
+/// days of the record have left, so a short horizon cannot hide a queue that builds over weeks.
 /// </para>
 /// </remarks>
 public sealed class WithdrawalDemand(EscrowParameters p) : Part
@@ -25,6 +26,10 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
 
     private readonly TransferRecord? _large =
         p.Limits.HasGovernor ? p.Transfers?.Filter(row => row.Amount * p.RecordScale >= p.LargeTransfer) : null;
+
+    private readonly double[]? _openingDeficits = p.Limits.HasBucket && p.Transfers is { } transfers
+        ? FindOpeningDeficits(transfers, p.RecordScale, p.Limits.BucketRate)
+        : null;
 
     /// <summary>Time in the record at which the path starts.</summary>
     public Lane<Second> RecordStart { get; } = Lane.State<Second>();
@@ -45,6 +50,18 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
         {
             RecordStart[i] = Vec.Floor(tick.PathUniform(StartDraw, i) * record.Days) * TransferRecord.DaySeconds;
         }
+    }
+
+    /// <summary>Returns the value missing from the bucket at the start of a path, plus the queue.</summary>
+    public Vec GetOpeningDeficit(int i)
+    {
+        Span<double> deficits = stackalloc double[Vec.Width];
+        for (var path = 0; path < deficits.Length; path++)
+        {
+            deficits[path] = _openingDeficits?[(int)(RecordStart[i][path] / TransferRecord.DaySeconds)] ?? 0;
+        }
+
+        return Vec.Load(deficits, 0);
     }
 
     /// <summary>Returns the requests of a tick.</summary>
@@ -110,6 +127,29 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
         }
 
         return (Vec.Load(lost, 0), Vec.Load(peak, 0));
+    }
+
+    /// <summary>Returns the deficit at the start of each day, for a bucket that is full on the first.</summary>
+    private static double[] FindOpeningDeficits(TransferRecord record, double scale, double refillRate)
+    {
+        var deficits = new double[record.Days];
+        var deficit = 0.0;
+        var time = 0.0;
+        var row = 0;
+        for (var day = 1; day < deficits.Length; day++)
+        {
+            var midnight = day * TransferRecord.DaySeconds;
+            for (; row < record.Transfers.Count && record.Transfers[row].Time < midnight; row++)
+            {
+                var (arrival, amount) = record.Transfers[row];
+                deficit = Math.Max(deficit - refillRate * (arrival - time), 0) + scale * amount;
+                time = arrival;
+            }
+
+            deficits[day] = Math.Max(deficit - refillRate * (midnight - time), 0);
+        }
+
+        return deficits;
     }
 
     private Vec Replay(in Tick tick, int i, TransferRecord record)
