@@ -388,8 +388,8 @@ public sealed class StableswapVenue : Venue
             {
                 var priceBelow = price * LiquidityLadder.SellPrices[point];
                 var priceAbove = price * LiquidityLadder.BuyPrices[point];
-                var (baseBelow, quoteBelow) = _curve.BalancesAtPrice(priceBelow, ref ratioBelow);
-                var (_, quoteAbove) = _curve.BalancesAtPrice(priceAbove, ref ratioAbove);
+                var (baseBelow, quoteBelow, quoteAbove) =
+                    _curve.RungAt(priceBelow, priceAbove, ref ratioBelow, ref ratioAbove);
                 venue.VenuePorts.SellDepths[point, i] = Vec.Max(baseBelow - x, 0) * _invariant / _par;
                 venue.VenuePorts.BuyDepths[point, i] = Vec.Max(quoteAbove - y, 0) * _invariant;
                 if (point == LiquidityLadder.OnePercentIndex)

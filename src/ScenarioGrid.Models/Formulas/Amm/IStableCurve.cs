@@ -53,9 +53,15 @@ internal interface IStableCurve<TSelf>
     /// </param>
     (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio);
 
+    /// <summary>Returns the results of <see cref="BalancesAtPrice"/> on both sides of the spot price.</summary>
+    CurveRung RungAt(Vec priceBelow, Vec priceAbove, ref Vec ratioBelow, ref Vec ratioAbove);
+
     /// <summary>
     /// Returns the amount of the first coin that the pool absorbs per unit fall in its log price, along the curve. The
     /// result and the balances are in units of D.
     /// </summary>
     Vec Elasticity(Vec x, Vec y);
 }
+
+/// <summary>The balances, in units of D, that one rung of a ladder of depths needs.</summary>
+internal readonly record struct CurveRung(Vec FirstBelow, Vec OthersBelow, Vec OthersAbove);

@@ -111,6 +111,12 @@ internal readonly struct StableBasket(double ann, int coins) : IStableCurve<Stab
         return (Vec.Select(isSmall, paid, x - left), Vec.Select(isSmall, x - paid, left));
     }
 
+    public CurveRung RungAt(Vec priceBelow, Vec priceAbove, ref Vec ratioBelow, ref Vec ratioAbove)
+    {
+        var (firstBelow, othersBelow) = BalancesAtPrice(priceBelow, ref ratioBelow);
+        return new CurveRung(firstBelow, othersBelow, BalancesAtPrice(priceAbove, ref ratioAbove).Others);
+    }
+
     /// <inheritdoc/>
     /// <remarks>The ratio is G, which is 1 where the pool is balanced.</remarks>
     public (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio)

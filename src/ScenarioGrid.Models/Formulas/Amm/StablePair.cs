@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>
@@ -73,17 +75,29 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
     /// </remarks>
     public (Vec First, Vec Others) BalancesAtPrice(Vec price, ref Vec ratio)
     {
-        price = Vec.Clamp(price, StableSwap.MinPrice, StableSwap.MaxPrice);
-        var signedK = (1 - price) / (1 + price);
-        var v = Solve(Vec.Abs(signedK), ref ratio);
-        var e = v * v;
-        var inverse = 1 / (1 + e);
-        var s = 1 + e * (1 / ann);
-        var d = v * Vec.Sqrt(2 / ann + e * (1 / (ann * ann)) + inverse);
-        var abundant = 0.5 * (s + d);
-        var scarce = 0.5 * inverse / (s + d);
-        var isCheap = signedK > 0;
-        return (Vec.Select(isCheap, abundant, scarce), Vec.Select(isCheap, scarce, abundant));
+        var search = new Search(ann, price, ratio);
+        for (var step = 0; step < StableSwap.MaxIterations && search.IsActive.Any; step++)
+        {
+            search.Step();
+        }
+
+        return search.Finish(out ratio);
+    }
+
+    /// <inheritdoc/>
+    /// <remarks>Each step waits for its own divisions, so the processor overlaps those of the two searches.</remarks>
+    public CurveRung RungAt(Vec priceBelow, Vec priceAbove, ref Vec ratioBelow, ref Vec ratioAbove)
+    {
+        var below = new Search(ann, priceBelow, ratioBelow);
+        var above = new Search(ann, priceAbove, ratioAbove);
+        for (var step = 0; step < StableSwap.MaxIterations && (below.IsActive | above.IsActive).Any; step++)
+        {
+            below.Step();
+            above.Step();
+        }
+
+        var (firstBelow, othersBelow) = below.Finish(out ratioBelow);
+        return new CurveRung(firstBelow, othersBelow, above.Finish(out ratioAbove).Others);
     }
 
     public Vec Elasticity(Vec x, Vec y)
@@ -99,45 +113,78 @@ internal readonly struct StablePair(double ann) : IStableCurve<StablePair>
         return -fx / (dfx - price * dfy);
     }
 
-    /// <summary>Returns v for a given k, both as defined in <see cref="BalancesAtPrice"/>.</summary>
-    private Vec Solve(Vec k, ref Vec ratio)
+    /// <summary>The search for v at a price, as defined in <see cref="BalancesAtPrice"/>.</summary>
+    private struct Search
     {
-        // For a large Ann, g = 1 + e solves g^4 - g^3 = c^2. The initial guess matches the root for both small c (about
-        // 1 + c^2) and large c (about sqrt(c)).
-        var inverseAnn = 1 / ann;
-        var twoOverAnn = 2 * inverseAnn;
-        var inverseAnnSquared = inverseAnn * inverseAnn;
-        var halfAnn = 0.5 * ann;
-        var c = k * (halfAnn + 1);
-        var root = Vec.Sqrt(1 + c * c);
-        var fourth = Vec.Sqrt(root);
-        var guess = c / (fourth * Vec.Sqrt(fourth));
-        var v = guess * ratio;
-        Vec low = 0;
-        Vec high = double.PositiveInfinity;
-        var isActive = k > 0;
-        for (var step = 0; step < StableSwap.MaxIterations && isActive.Any; step++)
+        private readonly double _ann;
+        private readonly double _inverseAnn;
+        private readonly Mask _isCheap;
+        private readonly Vec _k;
+        private readonly Vec _guess;
+        private Vec _v;
+        private Vec _low;
+        private Vec _high;
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public Search(double ann, Vec price, Vec ratio)
         {
+            price = Vec.Clamp(price, StableSwap.MinPrice, StableSwap.MaxPrice);
+            var signedK = (1 - price) / (1 + price);
+            _ann = ann;
+            _inverseAnn = 1 / ann;
+            _isCheap = signedK > 0;
+            _k = Vec.Abs(signedK);
+
+            // For a large Ann, g = 1 + e solves g^4 - g^3 = c^2. The initial guess matches the root for both small c
+            // (about 1 + c^2) and large c (about sqrt(c)).
+            var c = _k * (0.5 * ann + 1);
+            var fourth = Vec.Sqrt(Vec.Sqrt(1 + c * c));
+            _guess = c / (fourth * Vec.Sqrt(fourth));
+            _v = _guess * ratio;
+            _low = 0;
+            _high = double.PositiveInfinity;
+            IsActive = _k > 0;
+        }
+
+        /// <summary>The paths that have not converged. A step leaves the others unchanged.</summary>
+        public Mask IsActive { get; private set; }
+
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public void Step()
+        {
+            var v = _v;
+            var twoOverAnn = 2 * _inverseAnn;
             var e = v * v;
             var inverse = 1 / (1 + e);
             var inverseSquared = inverse * inverse;
-            var s = 1 + e * inverseAnn;
-            var w = Vec.Sqrt(twoOverAnn + e * inverseAnnSquared + inverse);
-            var residual = v * w - k * (s + halfAnn * inverseSquared);
+            var s = 1 + e * _inverseAnn;
+            var w = Vec.Sqrt(twoOverAnn + e * (_inverseAnn * _inverseAnn) + inverse);
+            var residual = v * w - _k * (s + 0.5 * _ann * inverseSquared);
             var derivative = twoOverAnn * s + inverseSquared
-                - 2 * w * v * k * (inverseAnn - ann * inverseSquared * inverse);
-            low = Vec.Select(residual < 0, v, low);
-            high = Vec.Select(residual < 0, high, v);
+                - 2 * w * v * _k * (_inverseAnn - _ann * inverseSquared * inverse);
+            _low = Vec.Select(residual < 0, v, _low);
+            _high = Vec.Select(residual < 0, _high, v);
             var next = v - residual * w / derivative;
-            var middle = Vec.Select(high < double.PositiveInfinity, 0.5 * (low + high), 2 * v);
-            next = Vec.Select((next >= low) & (next <= high), next, middle);
+            var middle = Vec.Select(_high < double.PositiveInfinity, 0.5 * (_low + _high), 2 * v);
+            next = Vec.Select((next >= _low) & (next <= _high), next, middle);
             var hasConverged = (Vec.Abs(next - v) <= StableSwap.Tolerance * v) | Vec.Equal(residual, 0);
-            v = Vec.Select(isActive, next, v);
-            isActive &= !hasConverged;
+            _v = Vec.Select(IsActive, next, v);
+            IsActive &= !hasConverged;
         }
 
-        v = Vec.Select(isActive, double.NaN, v);
-        ratio = Vec.Select(guess > 0, v / guess, 1);
-        return v;
+        /// <summary>Returns the balances, and the ratio of the root to its guess.</summary>
+        [MethodImpl(MethodImplOptions.AggressiveInlining)]
+        public readonly (Vec First, Vec Others) Finish(out Vec ratio)
+        {
+            var v = Vec.Select(IsActive, double.NaN, _v);
+            ratio = Vec.Select(_guess > 0, v / _guess, 1);
+            var e = v * v;
+            var inverse = 1 / (1 + e);
+            var s = 1 + e * _inverseAnn;
+            var d = v * Vec.Sqrt(2 / _ann + e * (1 / (_ann * _ann)) + inverse);
+            var abundant = 0.5 * (s + d);
+            var scarce = 0.5 * inverse / (s + d);
+            return (Vec.Select(_isCheap, abundant, scarce), Vec.Select(_isCheap, scarce, abundant));
+        }
     }
 }

@@ -111,18 +111,30 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
     {
         Span<Vec> profit = stackalloc Vec[worst.Length];
         Span<Vec> values = stackalloc Vec[book.Strikes];
+        Span<Vec> marked = stackalloc Vec[worst.Length];
         worst.Clear();
+        marked.Clear();
+        for (var e = 0; e < book.Expiries; e++)
+        {
+            for (var strike = 0; strike < values.Length; strike++)
+            {
+                values[strike] = book.Mark[e * book.Strikes + strike, i];
+            }
+
+            AddValues(options, e * book.Strikes, values, marked);
+        }
+
         for (var s = 0; s < points.Length; s++)
         {
             for (var portfolio = 0; portfolio < worst.Length; portfolio++)
             {
-                profit[portfolio] = tokens[portfolio] * price * points[s].Move;
+                profit[portfolio] = tokens[portfolio] * price * points[s].Move - marked[portfolio];
             }
 
             for (var e = 0; e < book.Expiries; e++)
             {
                 ValueExpiry(book, i, price, s, e, values);
-                AddProfits(book, i, options, e * book.Strikes, values, profit);
+                AddValues(options, e * book.Strikes, values, profit);
             }
 
             for (var portfolio = 0; portfolio < worst.Length; portfolio++)
@@ -146,25 +158,20 @@ internal sealed class MarginGrid(StressPoint[] points, VolatilityMove move)
         }
     }
 
-    /// <summary>Adds each portfolio's profit on the contracts of one expiry, given their scenario values.</summary>
+    /// <summary>Adds the value of each portfolio's contracts of one expiry, given the value of each contract.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static void AddProfits(
-        OptionBook book, int i, double[][] options, int firstContract, ReadOnlySpan<Vec> values, Span<Vec> profit)
+    private static void AddValues(double[][] options, int firstContract, ReadOnlySpan<Vec> values, Span<Vec> totals)
     {
-        var marks = book.Mark;
-        for (var portfolio = 0; portfolio < profit.Length; portfolio++)
+        for (var portfolio = 0; portfolio < totals.Length; portfolio++)
         {
             var held = options[portfolio].AsSpan(firstContract, values.Length);
             var value = Vec.Zero;
-            var netProfit = profit[portfolio];
             for (var strike = 0; strike < held.Length; strike++)
             {
-                Vec size = held[strike];
-                value += size * values[strike];
-                netProfit -= size * marks[firstContract + strike, i];
+                value = Vec.Fma(held[strike], values[strike], value);
             }
 
-            profit[portfolio] = netProfit + value;
+            totals[portfolio] += value;
         }
     }
 

@@ -170,8 +170,8 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// Returns the value of a contract at another price, given the log move from the last mark and a positive standard
     /// deviation to expiry.
     /// </summary>
-    public Vec ValueAt(int contract, int i, Vec price, double logMove, Vec stdDev) => Black76.Price(
-        price, Strike[contract, i], LogMoneyness[contract, i] + logMove, stdDev, CallPutSign(contract), out _);
+    public Vec ValueAt(int contract, int i, Vec price, double logMove, Vec stdDev) => Black76.PriceForSum(
+        price, Strike[contract, i], LogMoneyness[contract, i] + logMove, stdDev, CallPutSign(contract));
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Value(int i, int expiry, Vec price, double years)

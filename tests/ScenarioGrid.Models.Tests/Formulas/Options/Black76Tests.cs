@@ -28,6 +28,20 @@ public class Black76Tests
         Assert.Equal(expected, Math.Exp(-rate * years) * Price(sign, forward, strike, volatility, years), 1e-12 * spot);
     }
 
+    [Fact]
+    public void The_price_for_a_sum_is_within_1e_13_of_the_forward_or_the_strike() =>
+        Gen.Select(Gen.Double[-6, 6], Gen.Double[-14, 2], Gen.Bool).Sample((logMoneyness, logStdDev, isCall) =>
+        {
+            var forward = Math.Exp(logMoneyness);
+            var stdDev = Math.Exp(logStdDev);
+            var sign = isCall ? 1 : -1;
+            var exact = Black76.Price(forward, 1, logMoneyness, stdDev, sign, out _)[0];
+
+            var fast = Black76.PriceForSum(forward, 1, logMoneyness, stdDev, sign)[0];
+
+            Assert.Equal(exact, fast, 1e-13 * Math.Max(forward, 1));
+        }, iter: 20_000);
+
     /// <summary>The expected values were computed independently with 36 digits.</summary>
     [Theory]
     [InlineData(100, 200, 7.0 / 365, 0.5, 6.57662905529009e-24, 1e-11)]
