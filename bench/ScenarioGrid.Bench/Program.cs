@@ -13,7 +13,8 @@ return args switch
     ["cells", .. var rest] => EmptyCells.Run(rest),
     ["survival", .. var rest] => SurvivalRun.Run(rest),
     ["sharing", _, ..] => SharingGain.Run(args[1..]),
-    ["critical-path", _, ..] => CriticalPath.Run(args[1..]),
+    ["critical-path", var file, .. var workers] =>
+        CriticalPath.Run(file, workers is [] ? [1, 64] : Array.ConvertAll(workers, int.Parse)),
     ["search", var folder] => SearchCheck.Run(folder),
     ["book", .. var rest] => BookImport.Run(
         ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
@@ -33,7 +34,7 @@ static int Usage()
                bench survival RUN_FOLDER... [--paths N] [--cases N] [--tactics N] [--seed N]
                                                                                           test recommendations
                bench sharing FILE... [--paths N] [--cells N] [--megabytes N] [--decide]   compare with no sharing
-               bench critical-path FILE...                                                bound the speed-up
+               bench critical-path FILE [WORKERS...]                                      bound the speed-up
                bench search RUN_FOLDER                                                    compare search with full run
                bench book [--accounts N] [--rows N]                                       load and reduce a book
                bench options                                                              time option pricing

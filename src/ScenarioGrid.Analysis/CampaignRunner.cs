@@ -55,11 +55,11 @@ public static class CampaignRunner
 
         var counter = new ProgressCounter(plan.Cells.Count, progress);
         var recordings = new RecordingStore(options.SharingBytes);
-        var results = await LocalWorkers.RunAsync(plan, workers, recordings, counter.Add, cancellationToken)
-            .ConfigureAwait(false);
+        var sweep = new LocalWorkers(plan, workers, counter.Add) { Recordings = recordings };
+        var results = await sweep.RunAsync(cancellationToken).ConfigureAwait(false);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         var decision = SweepDecision.Create(campaign, results);
-        var cases = new LocalCaseRunner(campaign, parallel) { Recordings = recordings };
+        var cases = new LocalCaseRunner(campaign, parallel) { Recordings = recordings, Rate = sweep.Rate };
         var evidence = decision.GatherEvidence(cases, forReport: false, cancellationToken);
         var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
         return new CampaignResult(campaign, results, evidence, assessment);

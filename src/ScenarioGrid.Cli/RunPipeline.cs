@@ -60,19 +60,24 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         return run.Manifest.Status ?? RunStatus.Incomplete;
     }
 
-    /// <summary>Computes the map of the reported configuration. Returns null if the run can have none.</summary>
-    public static async Task<StressMap?> ComputeMapAsync(RunFolder folder, RunOutcome outcome, ParallelOptions options)
+    /// <summary>Returns true if a run that is shown on a screen gets the stress map that its campaign has by default.
+    /// </summary>
+    public static bool WantsMap(IRunScreen screen) =>
+        screen.NeedsMap && Environment.GetEnvironmentVariable(MapVariable) != "0";
+
+    /// <summary>Computes and stores the map of the reported configuration, if the run can have one.</summary>
+    public static async Task<RunOutcome> AddMapAsync(RunFolder folder, RunOutcome outcome, ParallelOptions options)
     {
-        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed
-            || outcome.Frontier.FindReported(outcome.Campaign.Current) is not { } cell)
+        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed)
         {
-            return null;
+            return outcome;
         }
 
-        var result = outcome.Results.First(other => other.Cell == cell.Index);
+        var state = new DecisionState(folder.Campaign, folder.Results, outcome.Evidence);
         var runner = new LocalCaseRunner(folder.Campaign, options);
-        return await Task.Run(
-            () => StressMapper.ComputeAsync(outcome.Campaign, cell, result, runner), options.CancellationToken);
+        var map = await Task.Run(() => StressMapper.Compute(state, runner), options.CancellationToken);
+        StoredMap.Save(folder, StoredMap.Write(map, outcome.Provenance.ResultHash));
+        return outcome with { Map = map };
     }
 
     /// <summary>Gathers the evidence in this process. Returns it as it is stored, so that readers see the same.
@@ -81,7 +86,7 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     {
         DecisionEvidence Gather()
         {
-            var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop)) { Work = run.Work };
+            var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop)) { CountPathTicks = run.Work.Add };
             using var cases = new StoredCaseRunner(run, runner);
             return SweepDecision.Create(run.Campaign, run.Read()).GatherEvidence(cases, forReport: true, stop);
         }
@@ -105,13 +110,12 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     {
         try
         {
-            var isWanted = Environment.GetEnvironmentVariable(MapVariable) != "0"
-                && StressMapper.IsDefaultFor(run.Campaign);
-            if (isWanted && outcome.Map is null && await ComputeMapAsync(run, outcome, CreateOptions(stop)) is { } map)
+            // A cluster delivers the map with the evidence.
+            var isWanted = WantsMap(screen) && StressMapper.IsDefaultFor(run.Campaign);
+            if (isWanted && !StoredMap.IsSettled(run, outcome)
+                && await AddMapAsync(run, outcome, CreateOptions(stop)) is { Map: not null } mapped)
             {
-                var mapped = outcome with { Map = map };
                 RunWriter.WriteForReaders(run, mapped);
-                StoredMap.Save(run, mapped);
                 return mapped;
             }
         }

@@ -42,6 +42,9 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         await service.GetDecisionAsync(campaign, caller) is [_, ..] evidence
         && (await service.GetSubmissionAsync(campaign, caller)).FollowUp is null ? evidence : [];
 
+    /// <summary>Returns the stress map of a campaign, or nothing if the cluster has computed none.</summary>
+    internal Task<byte[]> GetMapAsync(string campaign) => service.GetMapAsync(campaign, caller);
+
     /// <summary>Cancels a campaign. Its finished cells stay readable.</summary>
     public Task CancelAsync(string campaign, string reason) => service.CancelAsync(campaign, reason, caller);
 

@@ -28,6 +28,7 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         var priority = submission.Priority.ToString().ToLowerInvariant();
         var query = $"?blockPaths={Format(submission.BlockPaths)}&partitioned={partitioned}&priority={priority}"
             + (submission.FollowUp is { } followUp ? $"&followUp={Uri.EscapeDataString(followUp)}" : "")
+            + (submission.WantsMap ? "&map=true" : "")
             + (submission.Id is { } id ? $"&id={Uri.EscapeDataString(id)}" : "");
         var response = await _http.RequestJsonAsync<SubmitDocument>(
             HttpMethod.Post, Campaigns + query, () => CreateYamlContent(submission.Text));
@@ -73,6 +74,9 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
 
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) => _http.SendAsync(
         HttpMethod.Get, $"{CampaignPath(campaign)}/decision", null, body => body.ReadAsByteArrayAsync());
+
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) => _http.SendAsync(
+        HttpMethod.Get, $"{CampaignPath(campaign)}/map", null, body => body.ReadAsByteArrayAsync());
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {

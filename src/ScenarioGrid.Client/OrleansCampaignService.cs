@@ -79,6 +79,8 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
 
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) => _grain.GetDecisionAsync(campaign, caller);
 
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) => _grain.GetMapAsync(campaign, caller);
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         _grain.GetLogAsync(campaign, from, caller);
 

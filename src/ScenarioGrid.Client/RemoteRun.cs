@@ -213,13 +213,17 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
             + $"({string.Join(", ", missing)}). Add {options}";
     }
 
-    /// <summary>Downloads the evidence for the decision of a completed campaign.</summary>
+    /// <summary>Downloads the evidence for the decision of a completed campaign, and any stress map.</summary>
     private async Task FetchDecisionAsync(CampaignStatus status)
     {
         if (status is { State: CampaignState.Completed, ResultHash: { } hash }
             && await client.GetDecisionAsync(folder.Id) is var evidence && DecisionFormat.IsIntact(evidence, hash))
         {
             StoredDecision.Save(folder, evidence);
+            if (await client.GetMapAsync(folder.Id) is [_, ..] map)
+            {
+                StoredMap.Save(folder, map);
+            }
         }
     }
 

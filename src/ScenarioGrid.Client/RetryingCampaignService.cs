@@ -48,6 +48,9 @@ public sealed class RetryingCampaignService(
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         _retries.CallAsync(() => inner.GetDecisionAsync(campaign, caller));
 
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
+        _retries.CallAsync(() => inner.GetMapAsync(campaign, caller));
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         _retries.CallAsync(() => inner.GetLogAsync(campaign, from, caller));
 

@@ -79,6 +79,9 @@ public sealed class RunFolder : IDisposable
     /// <summary>The evidence of the decision if this instance has computed or downloaded it, or null.</summary>
     internal byte[]? DecisionBytes { get; set; }
 
+    /// <summary>The stress map if this instance has computed or downloaded it, or null.</summary>
+    internal byte[]? MapBytes { get; set; }
+
     /// <summary>
     /// Creates a run folder atomically. Other processes never see it incomplete, and only one of several that request
     /// the same name succeeds.

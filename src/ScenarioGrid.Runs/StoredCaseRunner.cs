@@ -41,6 +41,9 @@ public sealed class StoredCaseRunner : ICaseRunner, IDisposable
     }
 
     /// <inheritdoc/>
+    public int Workers => _inner.Workers;
+
+    /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
     {
         long[] keys = [.. requests.Select(GetKey)];

@@ -5,7 +5,7 @@ using ScenarioGrid.Analysis.StressMaps;
 
 namespace ScenarioGrid.Runs;
 
-/// <summary>The stress map of a run. It is computed after the verdict, and stored apart from the evidence.</summary>
+/// <summary>The stress map of a run. It is computed after the decision, and stored apart from the evidence.</summary>
 public static class StoredMap
 {
     private const string FileName = "map.bin";
@@ -15,18 +15,38 @@ public static class StoredMap
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals, IgnoreReadOnlyProperties = true,
     };
 
-    /// <summary>Stores the map of an outcome in a run that this process may write.</summary>
-    public static void Save(RunFolder folder, RunOutcome outcome) =>
-        GetFile(folder, outcome).Write(JsonSerializer.SerializeToUtf8Bytes(outcome.Map, Format));
+    /// <summary>Returns the form in which a map is stored and sent. Equal maps have equal bytes.</summary>
+    /// <param name="map">The map, or null if the run can have none.</param>
+    /// <param name="resultHash">The hash of the sweep's results, which the checksum covers too.</param>
+    public static byte[] Write(StressMap? map, string resultHash) =>
+        Checksum.Prepend(JsonSerializer.SerializeToUtf8Bytes(map, Format), resultHash);
+
+    /// <summary>Keeps the output of <see cref="Write"/>, and stores it unless the run is only in memory.</summary>
+    public static void Save(RunFolder folder, byte[] map)
+    {
+        folder.MapBytes = map;
+        if (!folder.IsInMemory)
+        {
+            GetFile(folder).Write(map);
+        }
+    }
+
+    /// <summary>Returns true if a map was computed for an outcome, or if it was found to have none.</summary>
+    public static bool IsSettled(RunFolder folder, RunOutcome outcome) =>
+        outcome.Map is not null || (ReadJson(folder, outcome) is { } json && Parse(json) is null);
 
     /// <summary>Reads the map. Returns null if it is missing or damaged, or belongs to another outcome.</summary>
-    internal static StressMap? Read(RunFolder folder, RunOutcome outcome) =>
-        GetFile(folder, outcome).Read() is { } json ? JsonSerializer.Deserialize<StressMap>(json, Format) : null;
-
-    private static ChecksummedFile GetFile(RunFolder folder, RunOutcome outcome)
+    internal static StressMap? Read(RunFolder folder, RunOutcome outcome)
     {
-        var cell = outcome.Frontier.FindReported(outcome.Campaign.Current)?.Index;
-        var source = FormattableString.Invariant($"{folder.Manifest.InputHash} {outcome.Provenance.ResultHash} {cell}");
-        return new ChecksummedFile(folder, FileName, source);
+        var map = ReadJson(folder, outcome) is { } json ? Parse(json) : null;
+        var reported = outcome.Frontier.FindReported(outcome.Campaign.Current);
+        return reported is not null && map?.Settings.SequenceEqual(reported.Settings) == true ? map : null;
     }
+
+    private static StressMap? Parse(byte[] json) => JsonSerializer.Deserialize<StressMap>(json, Format);
+
+    private static byte[]? ReadJson(RunFolder folder, RunOutcome outcome) =>
+        Checksum.Verify(folder.MapBytes ?? GetFile(folder).Read() ?? [], outcome.Provenance.ResultHash);
+
+    private static ChecksummedFile GetFile(RunFolder folder) => new(folder, FileName, folder.Manifest.InputHash);
 }

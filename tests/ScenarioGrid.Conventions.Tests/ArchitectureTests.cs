@@ -107,7 +107,7 @@ public class ArchitectureTests
         string[] hosts = ["CampaignRunner", "Calibration.", "Forecasting.", "Search.", "Tracing."];
         string[] simulators =
         [
-            "CellRunner::", "RangeRunner::", "LocalWorkers::", "LocalCaseRunner::", "CellSource::", "PathTrace::",
+            "CellRunner::", "DividedCell::", "LocalWorkers::", "LocalCaseRunner::", "CellSource::", "PathTrace::",
             "CaseSimulator::Run", "ScenarioBlock::Run", "CampaignRunner::", "PathRecording::Record", "RankedPath::Find",
         ];
         using var module = Mono.Cecil.ModuleDefinition.ReadModule(Load("Analysis").Location);

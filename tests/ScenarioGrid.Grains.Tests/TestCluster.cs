@@ -3,6 +3,7 @@ using Orleans.TestingHost;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
@@ -48,6 +49,9 @@ public sealed class TestCluster : IAsyncDisposable
         {
             silo.Services.AddSingleton(wrapStore?.Invoke(store) ?? store);
             silo.Services.AddSingleton(limits ?? new AdmissionLimits(int.MaxValue, long.MaxValue));
+
+            // A division depends on the speed of the machine, so only the tests that ask for it have one.
+            silo.Services.AddSingleton(new DivisionPolicy(MinSeconds: double.PositiveInfinity));
             silo.AddScenarioGrid(Catalog, workers, sliceTimeout);
             configure?.Invoke(silo);
         });

@@ -1,65 +1,66 @@
+using System.Security.Cryptography;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Forecasting;
+using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Bench.Scaling;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Models;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Bench.Commands;
 
 /// <summary>
-/// The <c>critical-path</c> command, which records campaigns on one thread and bounds their speed-up on a cluster.
+/// The <c>critical-path</c> command, which records a campaign on one thread and bounds its speed-up on a cluster.
 /// </summary>
 public static class CriticalPath
 {
-    private const int ProfiledWorkers = 64;
-
-    private static readonly int[] WorkerCounts = [1, 4, 16, 64, 256, 1024];
-
-    public static int Run(string[] files)
+    /// <summary>Records a campaign once for each number of workers, because the division depends on it.</summary>
+    public static int Run(string file, int[] workerCounts)
     {
-        foreach (var file in files)
-        {
-            var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog);
 
-            // The forecast also lets the JIT compiler optimise the campaign's code.
-            var forecast = RunForecast.Measure(campaign);
-            var recorder = new BatchRecorder(campaign);
-            var decision = SweepDecision.Create(campaign, recorder.RunSweep());
-            decision.GatherEvidence(recorder, forReport: true, CancellationToken.None);
-            var batches = recorder.Finish();
-            Console.WriteLine(campaign.Name);
-            PrintBounds(batches, forecast);
-            PrintSteps(batches);
+        // The forecast also lets the JIT compiler optimise the campaign's code.
+        var forecast = RunForecast.Measure(campaign);
+        double? onOneWorker = null;
+        foreach (var workers in workerCounts)
+        {
+            var (batches, hash) = Record(campaign, workers);
+            var seconds = batches.Sum(batch => batch.Seconds);
+            onOneWorker = workers == 1 ? seconds : onOneWorker;
+            var speedUp = onOneWorker is null ? "" : $", speed-up {onOneWorker / seconds:0.0}";
+            var planned = forecast.GetSeconds(workers) - forecast.FixedSeconds;
+            Console.WriteLine($"{campaign.Name} on {workers} workers: at least {seconds:0.00} s{speedUp}; "
+                + $"CPU {batches.Sum(batch => batch.CpuSeconds):0.00} s; plan {planned:0.00} s; evidence {hash}");
+            PrintSteps(batches, seconds);
         }
 
         return 0;
     }
 
-    private static void PrintBounds(IReadOnlyList<RecordedBatch> batches, RunForecast forecast)
+    /// <summary>Returns the batches of a run, and the start of the hash of its evidence and its map.</summary>
+    private static (IReadOnlyList<RecordedBatch> Batches, string Hash) Record(Campaign campaign, int workers)
     {
-        var work = batches.Sum(batch => batch.GetSeconds(1));
-        Console.WriteLine("workers  least time (s)  speed-up  without splitting  plan (s)");
-        foreach (var workers in WorkerCounts)
-        {
-            var split = batches.Sum(batch => batch.GetSeconds(workers));
-            var whole = batches.Sum(batch => batch.GetSeconds(workers, splitsTasks: false));
-            var planned = forecast.GetSeconds(workers) - forecast.FixedSeconds;
-            Console.WriteLine(
-                $"{workers,7} {split,15:0.00} {work / split,9:0.0} {work / whole,18:0.0} {planned,9:0.00}");
-        }
+        var recorder = new BatchRecorder(campaign, workers);
+        var decision = SweepDecision.Create(campaign, recorder.RunSweep());
+        var evidence = decision.GatherEvidence(recorder, forReport: true, CancellationToken.None);
+        var state = decision.GetState(evidence);
+        var map = StressMapper.IsDefaultFor(campaign) ? StressMapper.Compute(state, recorder) : null;
+        var batches = recorder.Finish();
+        var hash = SHA256.HashData([.. DecisionFormat.Write(evidence, ""), .. StoredMap.Write(map, "")]);
+        return (batches, Convert.ToHexStringLower(hash)[..12]);
     }
 
-    private static void PrintSteps(IReadOnlyList<RecordedBatch> batches)
+    private static void PrintSteps(IReadOnlyList<RecordedBatch> batches, double total)
     {
-        var total = batches.Sum(batch => batch.GetSeconds(ProfiledWorkers));
-        Console.WriteLine($"{"step",-32} batches  tasks  CPU (s)  on {ProfiledWorkers} workers (s)  share");
+        Console.WriteLine($"{"step",-32} batches  tasks  CPU (s)  least time (s)  share");
         foreach (var step in batches.GroupBy(batch => batch.Step))
         {
-            var tasks = step.Sum(batch => batch.Tasks.Count);
-            var work = step.Sum(batch => batch.GetSeconds(1));
-            var seconds = step.Sum(batch => batch.GetSeconds(ProfiledWorkers));
+            var tasks = step.Sum(batch => batch.Tasks);
+            var work = step.Sum(batch => batch.CpuSeconds);
+            var seconds = step.Sum(batch => batch.Seconds);
             Console.WriteLine(
-                $"{step.Key,-32} {step.Count(),7} {tasks,6} {work,8:0.00} {seconds,18:0.00} {seconds / total,6:P0}");
+                $"{step.Key,-32} {step.Count(),7} {tasks,6} {work,8:0.00} {seconds,15:0.00} {seconds / total,6:P0}");
         }
     }
 }

@@ -3,29 +3,66 @@ using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Coordination;
+using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Bench.Scaling;
 
-/// <summary>A runner that simulates every task on the calling thread and records its CPU time.</summary>
-internal sealed class BatchRecorder(Campaign campaign) : ICaseRunner
+/// <summary>A runner that divides work as a cluster does, and records its CPU time on the calling thread.</summary>
+/// <param name="campaign">The campaign.</param>
+/// <param name="workers">The workers of the cluster.</param>
+internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRunner(campaign), IPathValueCache
 {
     private const string CoordinatorStep = "between batches";
+    private const string JoinStep = "joining ranges";
 
+    /// <summary>The assumed cores of the coordinator's silo, which evaluate joined cases.</summary>
+    private const int CoordinatorCores = 4;
+
+    private readonly ScenarioPlan _plan = new(campaign);
     private readonly RecordingStore _recordings = new(RecordingStore.DefaultCapacity);
+    private readonly Dictionary<long, IReadOnlyList<StressCasePaths>> _sweptPaths = [];
     private readonly ThreadClock _clock = new();
     private readonly List<RecordedBatch> _batches = [];
-    private string _step = "sweep";
+    private string _step = WorkMeter.Sweep;
 
-    public void BeginStep(string name) => _step = name;
+    /// <summary>The share of the workers for which the current batch is divided.</summary>
+    private double _share = 1;
 
+    public override int Workers => (int)Math.Ceiling(_share * workers);
+
+    bool IPathValueCache.HasRoom { get; } = CellSize.From(new ScenarioPlan(campaign)).KeepsPaths;
+
+    public override void BeginStep(string name) => _step = name;
+
+    public override IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => _sweptPaths.GetValueOrDefault(cell, []);
+
+    IReadOnlyList<StressCasePaths> IPathValueCache.Read(long cell) => [];
+
+    void IPathValueCache.Write(long cell, IReadOnlyList<StressCasePaths> cases) => _sweptPaths[cell] = cases;
+
+    /// <summary>Records the sweep as one batch, in which each cell is a sequence of batches of its own.</summary>
     public IReadOnlyList<CellResult> RunSweep()
     {
-        var plan = new ScenarioPlan(campaign);
-        return RunBatch(checked((int)plan.Cells.Count), cell => RunTask(plan, cell));
-    }
+        var cells = Enumerable.Range(0, checked((int)_plan.Cells.Count));
+        var results = new List<CellResult>();
+        var recorded = new List<RecordedBatch>();
+        var longest = 0.0;
+        foreach (var cell in cells)
+        {
+            results.Add(RunCell(cell));
+            longest = Math.Max(longest, _batches.Sum(batch => batch.Seconds));
+            recorded.AddRange(_batches);
+            _batches.Clear();
+        }
 
-    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) =>
-        RunBatch(requests.Count, index => RunTask(CaseSimulator.CreatePlan(campaign, requests[index]), cell: 0));
+        _share = 1;
+        var cpuSeconds = recorded.Sum(batch => batch.CpuSeconds);
+        var joins = recorded.Where(batch => batch.Step != _step).Sum(batch => batch.CpuSeconds) / CoordinatorCores;
+        var seconds = Math.Max(Math.Max(cpuSeconds / workers, joins), longest);
+        _batches.Add(new RecordedBatch(_step, recorded.Sum(batch => batch.Tasks), cpuSeconds, seconds));
+        return results;
+    }
 
     /// <summary>Returns the batches, including the work since the last one.</summary>
     public IReadOnlyList<RecordedBatch> Finish()
@@ -34,40 +71,52 @@ internal sealed class BatchRecorder(Campaign campaign) : ICaseRunner
         return _batches;
     }
 
-    private void RecordCoordinator() =>
-        _batches.Add(new RecordedBatch(CoordinatorStep, [new RecordedTask([(_clock.Lap(), 1)])]));
-
-    private List<CellResult> RunBatch(int count, Func<int, (CellResult Result, RecordedTask Task)> run)
+    protected override void Simulate(IReadOnlyList<CaseRequest> tasks, Action<int, CellResult> report)
     {
-        if (count == 0)
+        if (tasks.Count == 0)
         {
-            return [];
+            return;
         }
 
         RecordCoordinator();
-        var done = Enumerable.Range(0, count).Select(run).ToList();
-        _batches.Add(new RecordedBatch(_step, done.ConvertAll(entry => entry.Task)));
-        return done.ConvertAll(entry => entry.Result);
-    }
-
-    private (CellResult Result, RecordedTask Task) RunTask(ScenarioPlan plan, long cell)
-    {
-        var splitter = new CellSplitter(plan);
-        var instances = ScenarioFactory.CreateInstances(plan);
-        var runner = new CellRunner(plan, instances, [cell]) { Recordings = _recordings, Splitter = splitter };
-        var rounds = new List<(double Seconds, int Blocks)>();
-        BlockRange? open = null;
-        while (!runner.IsDone)
+        var durations = new List<double>();
+        var joins = new List<double>();
+        foreach (var (index, request) in tasks.Index())
         {
-            // Half of the smallest block at a time, so that no round is missed.
-            runner.Advance(open is null ? 1 : 4L * plan.Campaign.Ticks);
-            if (runner.IsDone || !ReferenceEquals(splitter.Batch, open))
-            {
-                rounds.Add((_clock.Lap(), open is null ? 1 : open.End - open.First));
-                open = splitter.Batch;
-            }
+            var runner = CreateRunner(CaseSimulator.CreatePlan(Campaign, request), cell: 0, paths: null);
+            var result = runner.RunToEnd()[0];
+            durations.Add(_clock.Lap());
+            Rate.Add(durations[^1], runner.PathTicks);
+            report(index, result);
+            joins.Add(_clock.Lap());
         }
 
-        return (runner.TakeResults()[0], new RecordedTask(rounds));
+        _batches.Add(RecordedBatch.Create(_step, durations, workers));
+        _batches.Add(RecordedBatch.Create(JoinStep, joins, Math.Min(workers, CoordinatorCores)) with { Tasks = 0 });
     }
+
+    private CellResult RunCell(long cell)
+    {
+        _clock.Lap();
+        var runner = CreateRunner(_plan, cell, this);
+        runner.RunTimeSlice(TimeProvider.System);
+        var seconds = _clock.Lap();
+        var isDivided = DividedCells.AreAllowed(_plan.Cells.Count, workers) && !runner.IsDone
+            && Policy.IsExpensive(_plan, seconds, runner.PathTicks);
+        var whole = isDivided ? null : runner.RunToEnd()[0];
+        seconds += _clock.Lap();
+        Rate.Add(seconds, runner.PathTicks);
+        _batches.Add(RecordedBatch.Create(_step, [seconds], workers));
+
+        _share = DividedCells.GetShare(_plan.Cells.Count);
+        var result = whole ?? DividedCell.Run(_plan, cell, this, this);
+        RecordCoordinator();
+        return result;
+    }
+
+    private CellRunner CreateRunner(ScenarioPlan plan, long cell, IPathValueCache? paths) =>
+        new(plan, ScenarioFactory.CreateInstances(plan), [cell], paths) { Recordings = _recordings };
+
+    private void RecordCoordinator() =>
+        _batches.Add(RecordedBatch.Create(CoordinatorStep, [_clock.Lap()], workers: 1) with { Tasks = 0 });
 }

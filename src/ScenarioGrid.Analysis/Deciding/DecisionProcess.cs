@@ -137,6 +137,8 @@ public static class DecisionProcess
     /// <summary>Announces a step only when it simulates, because most calls of a step have nothing to add.</summary>
     private sealed class StepRunner(string name, ICaseRunner inner) : ICaseRunner
     {
+        public int Workers => inner.Workers;
+
         public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
         {
             if (requests.Count == 0)

@@ -60,7 +60,7 @@ public sealed class SweepDecision
     }
 
     /// <summary>True if the shortlist has room for every cell.</summary>
-    internal bool KeepsAllCells => _grid.Count <= _capacity;
+    public bool KeepsAllCells => _grid.Count <= _capacity;
 
     private IReadOnlyList<CellResult> Shortlist =>
         [.. _named.Concat(_candidates.UnorderedItems.Select(item => item.Element)).OrderBy(result => result.Cell)];

@@ -22,7 +22,7 @@ internal sealed class AttackCheck : IPassCheck
 
         var stressed = cases.Where(required => required.IsStatedStress);
         inspector.Run(stressed.Select(required => inspector.CreateRequest(required, CellInspector.ScreeningPaths)));
-        return cases.Select(required => Examine(inspector, required));
+        return inspector.ExamineCases(cases, Examine);
     }
 
     private CaseCheck Examine(CellInspector inspector, RequiredCase required)

@@ -12,13 +12,23 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The simulations that the checks of one cell share. No request is simulated twice.</summary>
-internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
+internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICaseRunner runner) : ICaseRunner
 {
     /// <summary>The paths that show whether a case needs a closer look (assumed).</summary>
     public const int ScreeningPaths = 16;
 
     private readonly Dictionary<string, CellResult> _known = [];
     private readonly Dictionary<CaseId, Continuation> _continuations = [];
+
+    /// <summary>Creates an inspector that shares all that another knows, but has its own runner.</summary>
+    private CellInspector(DecisionState state, CellInspector other, ICaseRunner runner)
+        : this(state, other.Cell, runner)
+    {
+        _known = other._known;
+        _continuations = other._continuations;
+    }
+
+    public int Workers => runner.Workers;
 
     public Campaign Campaign => state.Campaign;
 
@@ -99,6 +109,18 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
 
         return [.. keyed.Select(entry => _known[entry.Key])];
     }
+
+    IReadOnlyList<CellResult> ICaseRunner.Run(IReadOnlyList<CaseRequest> requests) => Run(requests);
+
+    /// <summary>Examines items that do not need each other's results, in shared batches if workers are spare.</summary>
+    /// <returns>The outcomes in order, up to the first that makes the others unnecessary.</returns>
+    public List<TOutcome> ExamineUntil<TItem, TOutcome>(
+        IReadOnlyList<TItem> items, Func<CellInspector, TItem, TOutcome> examine, Func<TOutcome, bool> isLast) =>
+        LockstepRunner.RunUntil(items, this, (item, own) => examine(new CellInspector(state, this, own), item), isLast);
+
+    /// <summary>Examines cases up to the first that withholds the pass.</summary>
+    public List<CaseCheck> ExamineCases<T>(IReadOnlyList<T> cases, Func<CellInspector, T, CaseCheck> examine) =>
+        ExamineUntil(cases, examine, Gate.WithholdsPass);
 
     /// <summary>Returns true if the tactic of a case loses more in a result than its attacker accepts.</summary>
     public bool IsRefusedByAttacker(RequiredCase required, CellResult result) => required.Tactic is { } tactic

@@ -35,7 +35,7 @@ internal sealed class HorizonCheck : IPassCheck
         inspector.Run(trials.SelectMany(trial => trial.GetControlRequests()));
 
         var neededHorizon = trials.Max(trial => trial.Continuation.Horizon);
-        return trials.Select(trial => Examine(trial, neededHorizon));
+        return inspector.ExamineCases(trials, (own, trial) => Examine(trial with { Inspector = own }, neededHorizon));
     }
 
     /// <summary>Returns the base case and the tightest case of each limit. Of equal cases, the last counts.</summary>

@@ -81,21 +81,16 @@ internal sealed class PassCheckStep : IDecisionStep
     {
         var inspector = new CellInspector(state, cell, runner);
         var cases = RequiredCase.FindAll(state.Campaign, cell, state.GetResult(cell.Index));
-        var rows = new List<CaseCheck>();
-        foreach (var check in _checks)
-        {
-            var results = RunUntilRefuted(check, inspector, cases);
-            rows.AddRange(RequiredCase.Complete(cases, check.Check, results));
-
-            // A conditional cell can still be recommended, so it needs the remaining checks.
-            if (results.Exists(Gate.WithholdsPass) && results[^1].Outcome != CaseOutcome.Conditional)
-            {
-                return new CellCheck(cell.Index, FirstCheck, rows) { Rejection = results[^1] };
-            }
-        }
-
-        return new CellCheck(cell.Index, FirstCheck, rows);
+        var results = inspector.ExamineUntil(_checks, (own, check) => RunUntilRefuted(check, own, cases), Rejects);
+        List<CaseCheck> rows =
+            [.. _checks.Zip(results).SelectMany(pair => RequiredCase.Complete(cases, pair.First.Check, pair.Second))];
+        var last = results[^1];
+        return new CellCheck(cell.Index, FirstCheck, rows) { Rejection = Rejects(last) ? last[^1] : null };
     }
+
+    /// <remarks>A conditional cell can still be recommended, so it needs the remaining checks.</remarks>
+    private static bool Rejects(List<CaseCheck> results) =>
+        results.Exists(Gate.WithholdsPass) && results[^1].Outcome != CaseOutcome.Conditional;
 
     private static List<CaseCheck> RunUntilRefuted(IPassCheck check, CellInspector inspector, List<RequiredCase> cases)
     {

@@ -27,7 +27,7 @@ internal sealed class PeakCheck : IPassCheck
         var limits = cases.ToDictionary(required => required.Id, required => Array.FindAll(
             getLimits(required), i => !WorstValues.IsTarget(campaign, campaign.Limits[i], required.Request.Settings)));
         inspector.Run(cases.Where(c => limits[c.Id].Length > 0).Select(c => CreateScreening(inspector, c)));
-        return cases.Select(required => Examine(inspector, required, limits[required.Id]));
+        return inspector.ExamineCases(cases, (own, required) => Examine(own, required, limits[required.Id]));
     }
 
     private static int[] FindLimitsWithPeaks(Campaign campaign)

@@ -19,6 +19,12 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     private const int ProbePaths = 32;
     private const int MinSquarePaths = 96;
 
+    /// <summary>The paths that a pass can need before the first look has twice <see cref="ProbePaths"/>.</summary>
+    private const int RareLossPaths = 128;
+
+    /// <summary>The share of its headroom that an inner square and its harsher neighbour have left (assumed).</summary>
+    private const double InnerMargin = 0.5;
+
     private Campaign Campaign => inputs.Campaign;
 
     /// <summary>Returns the map, or null if no stress affects the limit.</summary>
@@ -34,8 +40,10 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var rows = axes.Count > 1 ? Shorten(axes[0].Axis) : null;
         var ofRows = rows?.Levels.Select(axes[0].Apply) ?? [[]];
         var cases = ofRows.SelectMany(_ => columns.Axis.Levels, (row, level) => Join(row, columns.Apply(level)));
-        var squares = await SimulateSquaresAsync([.. cases]).ConfigureAwait(false);
-        return new StressMap(settings, ChooseShownLimit(squares), rows, columns.Axis, squares);
+        var width = columns.Axis.Levels.Length;
+        var squares = await SimulateSquaresAsync([.. cases], width).ConfigureAwait(false);
+        var inner = Enumerable.Range(0, squares.Length).Where(index => IsInner(squares, index, width));
+        return new StressMap(settings, ChooseShownLimit(squares), rows, columns.Axis, squares) { Inner = [.. inner] };
     }
 
     /// <summary>Returns the given limit, unless it holds with one figure everywhere while another one breaks.</summary>
@@ -109,25 +117,45 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         return [.. ranked.Select(probe => probe.Candidate)];
     }
 
-    /// <summary>Simulates the fewest paths that can show a pass, and all paths where those leave a doubt.</summary>
-    private async Task<Estimate[][]> SimulateSquaresAsync(List<MapChange[]> cases)
+    /// <summary>Gives every square a few paths, and more only to those near the edge of the limits.</summary>
+    private async Task<Estimate[][]> SimulateSquaresAsync(List<MapChange[]> cases, int width)
     {
         var needed = Campaign.Limits.Where(spec => !spec.IsExact).Max(spec => spec.GetFewestPathsToPass() ?? 0);
-        var firstPaths = Math.Min(Campaign.Paths, Math.Max(MinSquarePaths, needed));
+        var passPaths = Math.Min(Campaign.Paths, Math.Max(MinSquarePaths, needed));
+        var firstPaths = Math.Min(passPaths, passPaths > RareLossPaths ? 2 * ProbePaths : ProbePaths);
+        int[] stages = [.. new[] { firstPaths, passPaths, Campaign.Paths }.Distinct()];
+
         var squares = cases.Select(_ => tested).ToArray();
-        var open = Enumerable.Range(0, cases.Count).Where(index => cases[index].Length > 0).ToList();
-        foreach (var paths in new[] { firstPaths, Campaign.Paths }.Distinct().TakeWhile(_ => open.Count > 0))
+        var stagesDone = cases.Select(changes => changes.Length > 0 ? 0 : stages.Length).ToArray();
+
+        // Losses need not grow with the stress. A square is reopened if its neighbour loses its headroom.
+        bool IsOpen(int index) => stagesDone[index] == 0
+            || (stagesDone[index] < stages.Length && IsUndecided(squares[index]) && !IsInner(squares, index, width));
+        while (Enumerable.Range(0, cases.Count).Where(IsOpen).ToList() is [_, ..] open)
         {
-            var results = await simulate(open.ConvertAll(index => cases[index]), paths).ConfigureAwait(false);
+            var stage = open.Min(index => stagesDone[index]);
+            open.RemoveAll(index => stagesDone[index] > stage);
+            var results = await simulate(open.ConvertAll(index => cases[index]), stages[stage]).ConfigureAwait(false);
             foreach (var (index, result) in open.Zip(results))
             {
                 squares[index] = result;
+                stagesDone[index]++;
             }
-
-            open.RemoveAll(index => !IsUndecided(squares[index]));
         }
 
         return squares;
+    }
+
+    /// <summary>Returns true if an undecided square is so far inside the limits that an estimate suffices.</summary>
+    /// <remarks>The harshest square with headroom is never inner, so every chain of them ends in a full test.</remarks>
+    private bool IsInner(Estimate[][] squares, int index, int width)
+    {
+        bool HasRoom(int other) => other < squares.Length && squares[other].Length > 0
+            && LimitResult.Evaluate(Campaign, squares[other])
+                .All(result => Campaign.Limits[result.Limit].IsExact || result.Outcome.Margin >= InnerMargin);
+
+        var hasHarsherWithRoom = ((index + 1) % width > 0 && HasRoom(index + 1)) || HasRoom(index + width);
+        return IsUndecided(squares[index]) && HasRoom(index) && hasHarsherWithRoom;
     }
 
     private bool IsUndecided(Estimate[] square) =>

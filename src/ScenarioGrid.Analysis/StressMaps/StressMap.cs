@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.StressMaps;
@@ -37,6 +39,21 @@ public sealed record MapAxis(MapInput Input, string Name, double[] Levels, int T
 /// <param name="Squares">Row by row, the estimate of each limit. A square without any could not be simulated.</param>
 public sealed record StressMap(double[] Settings, int Limit, MapAxis? Rows, MapAxis Columns, Estimate[][] Squares)
 {
+    /// <summary>
+    /// The positions of the squares that have few paths, because they and a harsher neighbour lie far inside the
+    /// limits. Their intervals are open, so they are only estimates.
+    /// </summary>
+    public int[] Inner { get; init; } = [];
+
     /// <summary>Returns the estimates of one square.</summary>
     public Estimate[] At(int row, int column) => Squares[row * Columns.Levels.Length + column];
+
+    /// <summary>Compares each limit with its estimate at a position. An inner square counts as within them.</summary>
+    public LimitResult[] Evaluate(Campaign campaign, int square) =>
+    [
+        .. LimitResult.Evaluate(campaign, Squares[square]).Select(result =>
+            result.Verdict == Verdict.Undecided && Inner.Contains(square)
+                ? result with { Outcome = result.Outcome with { Verdict = Verdict.Pass } }
+                : result),
+    ];
 }

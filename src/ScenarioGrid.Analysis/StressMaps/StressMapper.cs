@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
@@ -28,10 +29,23 @@ public static class StressMapper
         return campaign.Shocks.Any(shock => shock.MovesPrice && inputs.GetSeverity(shock.Name) > 0);
     }
 
+    /// <summary>Maps the reported configuration of a decision. Returns null if it can have no map.</summary>
+    public static StressMap? Compute(DecisionState state, ICaseRunner runner)
+    {
+        if (state.Frontier.FindReported(state.Campaign.Current) is not { } cell)
+        {
+            return null;
+        }
+
+        // The runner blocks, so the task is complete.
+        runner.BeginStep(WorkMeter.Map);
+        return ComputeAsync(state.Campaign, cell, state.GetResult(cell.Index), runner).GetAwaiter().GetResult();
+    }
+
     /// <summary>Maps a configuration of a finished run, with the random numbers of its sweep.</summary>
     /// <returns>The map, or null. A scenario that hides a loss has none, because its squares would hide it too.
     /// </returns>
-    public static async Task<StressMap?> ComputeAsync(
+    internal static async Task<StressMap?> ComputeAsync(
         Campaign campaign, EvaluatedCell cell, CellResult result, ICaseRunner runner)
     {
         if (!CanMap(campaign) || !cell.IsTested)

@@ -14,6 +14,9 @@ namespace ScenarioGrid.Analysis.Tactics;
 internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedAttack> excluded, ICaseRunner inner)
     : ICaseRunner
 {
+    /// <inheritdoc/>
+    public int Workers => inner.Workers;
+
     /// <summary>Returns an attacker's mean profit in USD. It is 0 after an error, or if none is published.</summary>
     public static Estimate GetProfit(Campaign campaign, CellResult result, string attack) =>
         GetMean(campaign, result, $"{attack}.{WellKnownNames.Ports.Profit}");

@@ -343,7 +343,7 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             ? TacticBudget.GetBriefSize(target, _results[target.Cell].Paths)
             : new TacticBudget(state).GetSize(target, _results[target.Cell].Paths, mayPass);
 
-        return LockstepRunner.RunAll(targets, runner, (target, own) => TacticSearch.Run(target, GetSize(target), own));
+        return [.. LockstepRunner.RunAll(targets, runner, (aim, own) => TacticSearch.Run(aim, GetSize(aim), own))];
     }
 
     private static DecisionEvidence Add(DecisionEvidence evidence, TacticOutcome outcome)

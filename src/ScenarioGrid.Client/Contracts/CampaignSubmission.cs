@@ -40,4 +40,12 @@ public sealed record CampaignSubmission(
     [Id(6)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? FollowUp { get; init; }
+
+    /// <summary>
+    /// True to follow the decision with the stress map, if a local run would compute one. It is not part of the
+    /// campaign's identity, so the first submission decides.
+    /// </summary>
+    [Id(7)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WantsMap { get; init; }
 }

@@ -22,7 +22,13 @@ public static class CounterNames
     /// <summary>Cells computed more than once.</summary>
     public const string Repeated = "repeated";
 
-    /// <summary>Cases after the sweep that have a result.</summary>
+    /// <summary>Bytes of the stored values of paths.</summary>
+    public const string ValueBytes = "valueBytes";
+
+    /// <summary>Cells that were computed as ranges of paths.</summary>
+    public const string DividedCells = "dividedCells";
+
+    /// <summary>Cases and ranges of paths that have a result.</summary>
     public const string Cases = "cases";
 
     /// <summary>Cases computed more than once.</summary>

@@ -69,6 +69,11 @@ public interface ICampaignService
     [Alias("Decision")]
     Task<byte[]> GetDecisionAsync(string campaign, Caller caller);
 
+    /// <summary>Returns the stress map of a completed campaign, or no bytes if none was computed.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
+    [Alias("Map")]
+    Task<byte[]> GetMapAsync(string campaign, Caller caller);
+
     /// <summary>
     /// Returns a page of a campaign's log, starting at a position. The log records events such as acceptance, hedged
     /// tasks, quarantined cells and completion.

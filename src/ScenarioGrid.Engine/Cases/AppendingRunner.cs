@@ -16,11 +16,11 @@ public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICas
     /// <summary>The number of values that are kept, and also that one batch may hold (32 MiB).</summary>
     private const long MaxValues = 1 << 22;
 
-    /// <summary>The number of values that one result may have, unless it is a single block (2 MiB).</summary>
-    private const int MaxValuesPerResult = 1 << 18;
-
     /// <summary>The values of each case by measure, least recently used first. A missing measure is null.</summary>
     private readonly OrderedDictionary<string, StressCasePaths> _kept = [];
+
+    /// <inheritdoc/>
+    public int Workers => inner.Workers;
 
     /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
@@ -46,27 +46,18 @@ public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICas
     /// <inheritdoc/>
     public void BeginStep(string name) => inner.BeginStep(name);
 
-    /// <summary>Returns the request without the fields that do not affect the value of a path.</summary>
-    private static CaseRequest GetSimulation(CaseRequest request) =>
-        request with { Retest = null, ContinuedCell = null, ValuesFrom = null, KeepsPathValues = false };
-
+    /// <summary>Returns a key that covers only the fields that affect the value of a path.</summary>
     private static string GetKey(CaseRequest request) =>
-        (GetSimulation(request) with { Paths = 0, MeasuresOnlyCriteria = false }).ToJson();
+        (request.ForValues(0, 0) with { MeasuresOnlyCriteria = false }).ToJson();
 
     private AppendedCase Begin(CaseRequest request)
     {
         var columns = request.GetValueColumns(campaign);
         bool HasColumns(StressCasePaths paths) => Array.TrueForAll(columns, m => paths.Values[m] is not null);
         var known = FindKnown(request).FirstOrDefault(HasColumns);
-        var blocksPerResult = Math.Max(1, MaxValuesPerResult / columns.Length / SequentialTest.BlockPaths);
-        var missing = new List<CaseRequest>();
-        for (var first = known?.Count ?? 0; first < request.Paths; first = missing[^1].Paths)
-        {
-            var end = Math.Min(first + blocksPerResult * SequentialTest.BlockPaths, request.Paths);
-            missing.Add(GetSimulation(request) with { ValuesFrom = first, Paths = end });
-        }
-
-        return new AppendedCase(request, columns, known, [.. missing]);
+        var first = known?.Count ?? 0;
+        CaseRequest[] missing = first < request.Paths ? [request.ForValues(first, request.Paths)] : [];
+        return new AppendedCase(request, columns, known, missing);
     }
 
     private IEnumerable<StressCasePaths> FindKnown(CaseRequest request)
@@ -101,18 +92,11 @@ public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICas
         }
 
         Keep(GetKey(request), new StressCasePaths(request.Settings, values));
-        if (request.ValuesFrom is { } first)
-        {
-            var columns = appended.Columns.Select(measure => values[measure]![first..request.Paths]);
-            return new CellResult(Cell: 0, [], Error: null) { PathValues = [.. columns] };
-        }
-
-        var undefined = new double[request.Paths];
-        Array.Fill(undefined, double.NaN);
-        var plan = CaseSimulator.CreatePlan(campaign, request);
-        var sequence = new StressCaseSequence(plan, cell: 0, Array.ConvertAll(values, column => column ?? undefined));
-        sequence.Advance();
-        return sequence.Complete();
+        var first = request.ValuesFrom ?? 0;
+        double[][] columns = [.. appended.Columns.Select(measure => values[measure]![first..request.Paths])];
+        return request.ValuesFrom is null
+            ? CaseSimulator.Evaluate(campaign, request, columns)
+            : new CellResult(Cell: 0, [], Error: null) { PathValues = columns };
     }
 
     private void Keep(string key, StressCasePaths paths)
@@ -128,7 +112,7 @@ public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICas
     /// <param name="Request">The request of the whole case.</param>
     /// <param name="Columns">The indices of the measures that it needs.</param>
     /// <param name="Known">The values of its first paths, or null.</param>
-    /// <param name="Missing">The requests of the other paths, in order.</param>
+    /// <param name="Missing">The request of the other paths, if there are any.</param>
     private sealed record AppendedCase(
         CaseRequest Request, int[] Columns, StressCasePaths? Known, CaseRequest[] Missing);
 }

@@ -106,9 +106,18 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     public int? ValuesFrom { get; init; }
 
     /// <summary>Returns the indices of the measures that <see cref="ValuesFrom"/> returns, in order.</summary>
-    public int[] GetValueColumns(Campaign campaign) => MeasuresOnlyCriteria
-        ? [.. campaign.CriterionStatistics().Select(criterion => criterion.Measure).Distinct().Order()]
-        : [.. Enumerable.Range(0, campaign.Measures.Count)];
+    public int[] GetValueColumns(Campaign campaign)
+    {
+        var all = Enumerable.Range(0, campaign.Measures.Count);
+        var isUsed = MeasuresOnlyCriteria ? ScenarioPlan.FindMeasuresOfCriteria(campaign) : null;
+        return [.. all.Where(measure => isUsed?[measure] ?? true)];
+    }
+
+    /// <summary>Returns the request for the values of some paths of this case, without any statistics.</summary>
+    /// <param name="first">The number of the first path.</param>
+    /// <param name="end">The number after the last path.</param>
+    internal CaseRequest ForValues(int first, int end) =>
+        this with { ValuesFrom = first, Paths = end, Retest = null, ContinuedCell = null, KeepsPathValues = false };
 
     /// <summary>Reads the output of <see cref="ToJson"/>.</summary>
     public static CaseRequest FromJson(string json) => JsonSerializer.Deserialize<CaseRequest>(json, Format)!;

@@ -18,7 +18,11 @@ public static class CaseSimulator
         => CellRunner.Run(CreatePlan(campaign, request), cancellationToken: cancellationToken)[0];
 
     /// <summary>Creates the plan whose cell 0 has the result of <see cref="Run"/>.</summary>
-    public static ScenarioPlan CreatePlan(Campaign campaign, CaseRequest request)
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="request">The case.</param>
+    /// <param name="blockPaths">The block size of the sweep. A case never has larger blocks than by default.</param>
+    public static ScenarioPlan CreatePlan(
+        Campaign campaign, CaseRequest request, int blockPaths = ScenarioPlan.DefaultBlockPaths)
     {
         if (request.Block is { } block)
         {
@@ -26,11 +30,12 @@ public static class CaseSimulator
         }
 
         var single = CreateCampaign(campaign, request, out var probed);
-        return new(request.OmitsEstimates ? CampaignMeasures.SelectLimited(single) : single)
+        var measured = request.OmitsEstimates ? CampaignMeasures.SelectLimited(single) : single;
+        return new(measured, ChooseBlockPaths(request, Math.Min(blockPaths, ScenarioPlan.DefaultBlockPaths)))
         {
             Retest = request.Retest,
             ValuesFrom = request.ValuesFrom,
-            ValueColumns = request.ValuesFrom is null ? [] : request.GetValueColumns(campaign),
+            ValueColumns = request.ValuesFrom is null ? [] : request.GetValueColumns(single),
             MeasuresOnlyCriteria = request.MeasuresOnlyCriteria,
             KeepsPathValues = request.KeepsPathValues || request.OmitsEstimates,
             OmitsEstimates = request.OmitsEstimates,
@@ -48,6 +53,43 @@ public static class CaseSimulator
     /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
     public static Campaign CreateCampaign(Campaign campaign, CaseRequest request) =>
         CreateCampaign(campaign, request, out _);
+
+    /// <summary>Returns the result of <see cref="Run"/>, given the values of all paths.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="request">A request for statistics.</param>
+    /// <param name="columns">The values of the measures of <see cref="CaseRequest.GetValueColumns"/>.</param>
+    internal static CellResult Evaluate(Campaign campaign, CaseRequest request, IReadOnlyList<double[]> columns)
+    {
+        var plan = CreatePlan(campaign, request);
+        var undefined = new double[request.Paths];
+        Array.Fill(undefined, double.NaN);
+        double[][] values = [.. plan.Campaign.Measures.Select(m => m.IsSum ? new double[request.Paths] : undefined)];
+        foreach (var (measure, column) in request.GetValueColumns(plan.Campaign).Zip(columns))
+        {
+            values[measure] = column;
+        }
+
+        // A sum that no criterion uses has values all the same, if its terms have.
+        plan.ComputeSums(plan.Cells.Settings(0), values, first: 0, request.Paths);
+        var sequence = new StressCaseSequence(plan, cell: 0, values);
+        sequence.Advance();
+        return sequence.Complete();
+    }
+
+    /// <summary>Returns a smaller block for a range that starts inside a block, unless that costs more.</summary>
+    private static int ChooseBlockPaths(CaseRequest request, int blockPaths)
+    {
+        var first = request.ValuesFrom ?? 0;
+        var repeatedPaths = first % blockPaths;
+        var aligned = first & -first;
+        if (repeatedPaths == 0 || aligned < Vec.MaxWidth || aligned > blockPaths)
+        {
+            return blockPaths;
+        }
+
+        var blocks = (request.Paths - first + aligned - 1) / aligned;
+        return blocks * DivisionPolicy.OverheadPaths <= repeatedPaths ? aligned : blockPaths;
+    }
 
     private static Campaign CreateCampaign(Campaign campaign, CaseRequest request, out ProbedInstances? probed)
     {

@@ -70,6 +70,13 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
         _ => TickLengths.FormatSetting(seconds),
     };
 
+    /// <summary>Estimates the ticks of the continued case, without those that are shortened around stresses.</summary>
+    internal int EstimateTicks(TimeGrid grid)
+    {
+        var added = Math.Round((Horizon - grid.Horizon) / grid.BaseTick);
+        return grid.Count + (int)Math.Clamp(added, 0, Math.Max(grid.Count, MaxDetailedTicks) + MaxLongTicks);
+    }
+
     /// <summary>Returns the campaign with the new horizon.</summary>
     internal Campaign ApplyTo(Campaign campaign) => campaign with
     {

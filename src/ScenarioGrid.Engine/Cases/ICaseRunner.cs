@@ -6,6 +6,9 @@ namespace ScenarioGrid.Engine.Cases;
 /// <summary>An executor of batches of cases of one campaign, either in this process or on a cluster.</summary>
 public interface ICaseRunner
 {
+    /// <summary>The number of tasks that can run at the same time. No result may depend on it.</summary>
+    int Workers => 1;
+
     /// <summary>Simulates the cases, possibly in parallel, and returns their results in the same order.</summary>
     /// <returns>The results as <see cref="CaseSimulator.Run"/> computes them.</returns>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>

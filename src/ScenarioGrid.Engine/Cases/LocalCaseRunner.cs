@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
@@ -5,23 +7,41 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
 
-/// <summary>Simulates cases on the thread pool of this process. Spare workers take blocks of large cases.</summary>
+/// <summary>Simulates cases on the thread pool of this process. The calling thread is one of the workers.</summary>
 /// <param name="campaign">The campaign.</param>
 /// <param name="options">The number of workers and the cancellation token.</param>
-public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) : ICaseRunner
+public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) : DividingRunner(campaign)
 {
     /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
     public RecordingStore? Recordings { get; init; } = RecordingStore.Shared;
 
-    /// <summary>The counter of the simulated path-ticks, or null.</summary>
-    public WorkMeter? Work { get; init; }
+    /// <summary>Receives the path-ticks of each finished task, on any thread. It may be null.</summary>
+    public Action<long>? CountPathTicks { get; init; }
+
+    /// <summary>The largest number of paths that are stepped together.</summary>
+    public int BlockPaths { get; init; } = ScenarioPlan.DefaultBlockPaths;
 
     /// <inheritdoc/>
-    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
+    public override int Workers =>
+        options.MaxDegreeOfParallelism > 0 ? options.MaxDegreeOfParallelism : Environment.ProcessorCount;
 
     /// <inheritdoc/>
-    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report) =>
-        LocalWorkers.Run(
-            requests.Count, index => CaseSimulator.CreatePlan(campaign, requests[index]), Recordings, options, report,
-            Work);
+    protected override void Simulate(IReadOnlyList<CaseRequest> tasks, Action<int, CellResult> report)
+    {
+        var inOrder = Partitioner.Create(Enumerable.Range(0, tasks.Count), EnumerablePartitionerOptions.NoBuffering);
+        var bounded = new ParallelOptions
+        {
+            MaxDegreeOfParallelism = Workers, CancellationToken = options.CancellationToken,
+        };
+        Parallel.ForEach(inOrder, bounded, index =>
+        {
+            var start = Stopwatch.GetTimestamp();
+            var plan = CaseSimulator.CreatePlan(Campaign, tasks[index], BlockPaths);
+            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Recordings = Recordings };
+            var result = runner.RunToEnd(options.CancellationToken)[0];
+            Rate.Add(Stopwatch.GetElapsedTime(start).TotalSeconds, runner.PathTicks);
+            CountPathTicks?.Invoke(runner.PathTicks);
+            report(index, result);
+        });
+    }
 }

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Sharing;
+
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The same block of paths in every named case of a campaign. All cases advance together.</summary>
@@ -27,6 +29,24 @@ internal sealed class CaseBlocks(ScenarioPlan plan, ScenarioBlock[] blocks)
         ScenarioPlan plan, double[] settings, Instance[] instances, int blockIndex, CaseBlocks? last,
         int? casePaths = null) => Create(plan, instances, (own, ownInstances) => ScenarioFactory.StartBlock(
             own, settings, ownInstances, blockIndex, last?.All[own.NamedCase!.Value], casePaths));
+
+    /// <summary>Lets blocks that have just started skip the work that nothing reads, or that is recorded.</summary>
+    /// <param name="recordings">The store through which cases share identical work, or null.</param>
+    /// <param name="isStressCase">True if only the objectives and limits are measured, whatever the plan says.</param>
+    public void Share(RecordingStore? recordings, bool isStressCase)
+    {
+        foreach (var block in blocks)
+        {
+            block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
+            block.MarkReadOutputs();
+            block.Share(plan.OmitsEstimates ? null : recordings);
+        }
+
+        if (plan.OmitsEstimates)
+        {
+            recordings?.CountUnrepeated(plan.Campaign.Name, plan.Campaign.Instances.Select(spec => spec.Name));
+        }
+    }
 
     /// <inheritdoc cref="ScenarioBlock.Run"/>
     /// <remarks>The cases alternate tick by tick, so that the first fault does not depend on time slices.</remarks>

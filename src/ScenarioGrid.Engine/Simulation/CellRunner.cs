@@ -12,7 +12,7 @@ namespace ScenarioGrid.Engine.Simulation;
 public sealed class CellRunner
 {
     /// <summary>Number of parts of a time slice. The clock is read after each part.</summary>
-    internal const int ChunksPerSlice = 16;
+    private const int ChunksPerSlice = 16;
 
     /// <summary>
     /// Returns the default size of a time slice in path-ticks. It takes about 50 ms, regardless of the number of
@@ -37,7 +37,6 @@ public sealed class CellRunner
     private CaseBlocks? _block;
     private IBlockSimulation? _requested;
     private int _blockIndex;
-    private long _pathTicks;
 
     /// <summary>Creates a runner for the given cells.</summary>
     /// <param name="plan">The campaign's plan.</param>
@@ -52,14 +51,12 @@ public sealed class CellRunner
         _instances = instances;
         _cells = new Queue<long>(cells);
         var columns = plan.Block is null ? plan.Campaign.Measures.Count : 0;
-        _values = [.. Enumerable.Range(0, columns).Select(_ => new double[plan.Campaign.Paths])];
+        var paths = plan.Campaign.Paths - plan.FirstSimulatedPath;
+        _values = [.. Enumerable.Range(0, columns).Select(_ => new double[paths])];
     }
 
     /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
     public RecordingStore? Recordings { get; init; }
-
-    /// <summary>The splitter through which other workers take blocks, or null to simulate all blocks here.</summary>
-    public CellSplitter? Splitter { get; init; }
 
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
@@ -67,8 +64,8 @@ public sealed class CellRunner
     /// <summary>True when every cell has a result.</summary>
     public bool IsDone => Cell < 0 && _cells.Count == 0;
 
-    /// <summary>Total number of path-ticks that this runner has simulated or received from other workers.</summary>
-    public long PathTicks => _pathTicks + (Splitter?.ReceivedPathTicks ?? 0);
+    /// <summary>Total number of path-ticks that this runner has simulated.</summary>
+    public long PathTicks { get; private set; }
 
     /// <summary>The part of <see cref="PathTicks"/> that belongs to cells with a result.</summary>
     public long FinishedPathTicks { get; private set; }
@@ -152,7 +149,7 @@ public sealed class CellRunner
         }
 
         var simulated = _requested.Advance(pathTicks);
-        _pathTicks += simulated;
+        PathTicks += simulated;
         if (_requested.IsDone)
         {
             Finish(_requested.GetResult());
@@ -182,21 +179,9 @@ public sealed class CellRunner
 
         var block = _block;
         var paths = Math.Max(block.Paths, 1);
-        if (Splitter?.WaitForOwnerBlock() == true)
-        {
-            return pathTicks;
-        }
-
-        if (Splitter?.IsOwnerBlockComplete() == true)
-        {
-            _pathTicks += (long)(_plan.Campaign.Ticks - block.TicksDone) * paths;
-            NextBlock();
-            return 0;
-        }
-
         var ticks = (int)Math.Clamp(pathTicks / paths, 1, _plan.Campaign.Ticks - block.TicksDone);
         block.Run(ticks);
-        _pathTicks += (long)ticks * paths;
+        PathTicks += (long)ticks * paths;
         if (block.TicksDone == _plan.Campaign.Ticks)
         {
             ReadBlock();
@@ -208,10 +193,9 @@ public sealed class CellRunner
 
     private void NextBlock()
     {
-        var next = _block is null || Splitter is null ? _blockIndex + 1 : Splitter.MoveToNextBlock();
+        var next = _blockIndex + 1;
         if (next == _stressCases!.Blocks)
         {
-            Splitter?.End();
             EndCase(_stressCases.Advance());
             return;
         }
@@ -221,14 +205,9 @@ public sealed class CellRunner
             ScenarioFactory.CheckRules(_plan, _stressCases.Settings);
         }
 
-        var remaining = new BlockRange(_stressCases.Settings, _stressCases.Paths, next, _stressCases.Blocks);
-        if (_block is null)
-        {
-            Splitter?.Begin(remaining, _values, Recordings);
-        }
-
         _blockIndex = next;
-        _block = remaining.StartFirstBlock(_plan, _instances, _block, Recordings);
+        _block = CaseBlocks.Start(_plan, _stressCases.Settings, _instances, next, _block, _stressCases.Paths);
+        _block.Share(Recordings, isStressCase: _stressCases.Settings.Length > _plan.Cells.Axes.Count);
     }
 
     private void EndCase(bool hasMore)
@@ -248,7 +227,6 @@ public sealed class CellRunner
     /// <summary>Makes an error the cell's result, unless it only ends the pilot run.</summary>
     private void HandleFault(string error)
     {
-        Splitter?.End();
         if (_stressCases is not null && _stressCases.TryRestart())
         {
             EndCase(hasMore: true);
@@ -261,15 +239,9 @@ public sealed class CellRunner
 
     private void ReadBlock()
     {
-        if (Splitter is not null)
-        {
-            Splitter.CompleteOwnerBlock(_block!);
-            return;
-        }
-
         var first = _blockIndex * _plan.BlockPaths;
         var count = Math.Min(_plan.BlockPaths, _stressCases!.Paths - first);
-        _block!.Read(_values, first, count);
+        _block!.Read(_values, first - _plan.FirstSimulatedPath, count);
     }
 
     private void Finish(CellResult result)

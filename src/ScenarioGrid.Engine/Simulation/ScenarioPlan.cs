@@ -113,6 +113,9 @@ public sealed class ScenarioPlan
     /// <summary>The first path whose values are the result of the only cell, or null to compute statistics.</summary>
     internal int? ValuesFrom { get; init; }
 
+    /// <summary>The first path that is simulated. It starts a block, and the buffers of values.</summary>
+    internal int FirstSimulatedPath => (ValuesFrom ?? 0) / BlockPaths * BlockPaths;
+
     /// <summary>The indices of the measures whose values are returned.</summary>
     internal int[] ValueColumns { get; init; } = [];
 
@@ -122,7 +125,8 @@ public sealed class ScenarioPlan
     /// <summary>For each measure, true if an objective or a limit depends on it.</summary>
     internal bool[] IsUsedByCriteria { get; }
 
-    private static bool[] FindMeasuresOfCriteria(Campaign campaign)
+    /// <summary>Returns, for each measure, true if an objective or a limit depends on it.</summary>
+    internal static bool[] FindMeasuresOfCriteria(Campaign campaign)
     {
         HashSet<int> used = [.. campaign.Objectives.Select(o => o.Measure), .. campaign.Limits.Select(l => l.Measure)];
         used.UnionWith([.. campaign.Measures.Where((_, m) => used.Contains(m)).SelectMany(sum => sum.Terms)]);

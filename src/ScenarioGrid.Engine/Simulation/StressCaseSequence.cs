@@ -74,6 +74,9 @@ public sealed class StressCaseSequence
     /// </summary>
     public int FirstBlock => _pathsDone >= Paths ? Blocks : _pathsDone / _plan.BlockPaths;
 
+    /// <summary>The number of paths of the current case whose values are already in the buffer.</summary>
+    internal int PathsDone => _pathsDone;
+
     /// <summary>Total number of blocks in the current case.</summary>
     public int Blocks => (Paths + _plan.BlockPaths - 1) / _plan.BlockPaths;
 
@@ -95,7 +98,8 @@ public sealed class StressCaseSequence
     {
         if (_plan.OmitsEstimates || _plan.ValuesFrom is not null)
         {
-            var columns = _plan.ValueColumns.Select(measure => _values[measure][_plan.ValuesFrom!.Value..Paths]);
+            var skipped = (_plan.ValuesFrom ?? 0) - _plan.FirstSimulatedPath;
+            var columns = _plan.ValueColumns.Select(measure => _values[measure][skipped..]);
             _baseResult = new CellResult(_cell, [], Error: null) { PathValues = [.. columns] };
             return false;
         }
@@ -167,6 +171,24 @@ public sealed class StressCaseSequence
         };
     }
 
+    /// <summary>Returns the stated stress cases that will probably follow the current case, and their paths.</summary>
+    /// <remarks>They are certain to follow unless the cell is raced or has a fault.</remarks>
+    internal (double[][] Cases, int Paths) GetLikelyCases()
+    {
+        var isBaseCase = _baseResult is null;
+        var following = StressCases.All.Skip(isBaseCase ? 0 : _stressResults.Count + 1);
+        var stated = following.Where(stress => stress.Settings is not null && (IsCompared || !isBaseCase));
+        return ([.. stated.Select(double[] (stress) => [.. _cellSettings, .. stress.Settings!])],
+            _isPilot ? Paths : RequiredPaths);
+    }
+
+    /// <summary>Returns the most paths that are known of a case, or null.</summary>
+    internal StressCasePaths? FindCached(double[] settings) =>
+        _cachedCases.Where(cached => cached.Settings.AsSpan().SequenceEqual(settings)).MaxBy(cached => cached.Count);
+
+    /// <summary>Supplies values of a case that has not begun.</summary>
+    internal void AddCached(StressCasePaths paths) => _cachedCases.Add(paths);
+
     private double[][] CopyPathValues() => [.. _plan.Campaign.Limits.Select(limit => _values[limit.Measure][..Paths])];
 
     /// <summary>Stores the result of the current case.</summary>
@@ -192,7 +214,7 @@ public sealed class StressCaseSequence
         if (_isPilot || _pathCache is { HasRoom: true })
         {
             _pathsToCache.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
-                _baseResult is null || _criteria.Any(j => j.Measure == m) ? v[..Paths] : null)]));
+                _baseResult is null || _plan.IsUsedByCriteria[m] ? v[..Paths] : null)]));
         }
     }
 
@@ -308,7 +330,7 @@ public sealed class StressCaseSequence
         Settings = settings;
         Paths = _isRaced ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
         _pathsDone = _plan.ValuesFrom ?? 0;
-        if (_cachedCases.Where(c => c.Settings.AsSpan().SequenceEqual(settings)).MaxBy(c => c.Count) is { } cached)
+        if (FindCached(settings) is { } cached)
         {
             _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
             foreach (var (known, values) in cached.Values.Zip(_values))

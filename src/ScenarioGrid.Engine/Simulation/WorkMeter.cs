@@ -18,6 +18,9 @@ public sealed class WorkMeter
     /// <summary>The phase in which the report's time series are simulated and its files are written.</summary>
     public const string Report = "report";
 
+    /// <summary>The phase in which a cluster simulates the stress map.</summary>
+    public const string Map = "stress map";
+
     private readonly Lock _lock = new();
     private readonly OrderedDictionary<string, PhaseWork> _phases = [];
     private string? _current;

@@ -14,6 +14,9 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public static class WorkerMemory
 {
+    /// <summary>The largest size of the values of a range of paths, unless it is a single block.</summary>
+    internal const int MaxRangeBytes = 2 << 20;
+
     private const double ShareOfMachine = 0.5;
 
     /// <summary>
@@ -29,13 +32,13 @@ public static class WorkerMemory
     /// </summary>
     public static long Estimate(ScenarioPlan plan) => GetLaneBytes(plan) + GetBytesPerPath(plan) * plan.Campaign.Paths;
 
-    /// <summary>Estimates the bytes that a worker needs for a range of blocks of another worker's cell.</summary>
-    public static long EstimateRange(ScenarioPlan plan) =>
-        GetLaneBytes(plan) + Math.Max(CellSplitter.MaxRangeBytes, GetBytesPerPath(plan) * plan.BlockPaths);
+    /// <summary>Estimates the bytes that a worker needs for a range of the paths of a divided case.</summary>
+    private static long EstimateRange(ScenarioPlan plan) =>
+        GetLaneBytes(plan) + Math.Max(MaxRangeBytes, GetBytesPerPath(plan) * plan.BlockPaths);
 
-    /// <summary>Returns the number of workers that can simulate ranges beside the given owners of cells.</summary>
-    public static long CountSpareWorkers(ScenarioPlan plan, int owners) =>
-        Math.Max(0, GetBudget(workers: 1) - owners * Estimate(plan)) / EstimateRange(plan);
+    /// <summary>Returns the number of workers that can simulate ranges beside those that hold a cell.</summary>
+    public static long CountSpareWorkers(ScenarioPlan plan, int cells) =>
+        Math.Max(0, GetBudget(workers: 1) - cells * Estimate(plan)) / EstimateRange(plan);
 
     /// <summary>
     /// Returns an error message with a remedy if a worker needs more than its budget. Otherwise returns null.

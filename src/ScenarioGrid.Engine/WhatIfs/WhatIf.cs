@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Sharing;
@@ -83,8 +84,11 @@ public sealed class WhatIf
 
     /// <summary>Returns a simulator that uses the thread pool of this process.</summary>
     /// <param name="workers">The number of workers, at least 1.</param>
-    public static CellSimulator CreateLocalSimulator(int workers) => (campaign, report, stop) => LocalWorkers.RunAsync(
-        new ScenarioPlan(campaign), workers, RecordingStore.Shared, (results, _) => report(results), stop);
+    public static CellSimulator CreateLocalSimulator(int workers) => (campaign, report, stop) =>
+        new LocalWorkers(new ScenarioPlan(campaign), workers, (results, _) => report(results))
+        {
+            Recordings = RecordingStore.Shared,
+        }.RunAsync(stop);
 
     /// <summary>Simulates the cases on all cores, and yields the rows of each as soon as it is complete.</summary>
     public IAsyncEnumerable<WhatIfRow> RunAsync(CancellationToken stop = default) =>

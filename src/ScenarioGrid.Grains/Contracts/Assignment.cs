@@ -25,4 +25,14 @@ internal sealed record Assignment(
     /// <summary>True if the death of the silo could quarantine the task.</summary>
     [Id(6)]
     public bool IsSuspect { get; init; }
+
+    /// <summary>True if the worker should hand back its only cell if that proves expensive, to have it divided.
+    /// </summary>
+    [Id(7)]
+    public bool MayBeDivided { get; init; }
+
+    /// <summary>True if the values of the paths should accompany each result, so that the decision can reuse them.
+    /// </summary>
+    [Id(8)]
+    public bool KeepsPaths { get; init; }
 }

@@ -16,10 +16,8 @@ internal interface ISiloReportService : IGrainService
 
 /// <summary>The state of a silo.</summary>
 /// <param name="Summary">The part that operators see.</param>
-/// <param name="SpareThreads">The number of compute threads that are available for ranges of blocks.</param>
 /// <param name="StoreUptime">The time for which the silo has reached the job store without interruption.</param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.SiloReport")]
 [Immutable]
-internal sealed record SiloReport(
-    [property: Id(0)] SiloSummary Summary, [property: Id(1)] int SpareThreads, [property: Id(2)] TimeSpan StoreUptime);
+internal sealed record SiloReport([property: Id(0)] SiloSummary Summary, [property: Id(1)] TimeSpan StoreUptime);

@@ -4,7 +4,9 @@ namespace ScenarioGrid.Grains.Contracts;
 /// <param name="Assignment">The id of the assignment.</param>
 /// <param name="Shard">The number of the shard, or the negative key of the case.</param>
 /// <param name="Cell">The cell number.</param>
-/// <param name="Result">The serialised result. It is empty after a failure or an upload.</param>
+/// <param name="Result">
+/// The serialised result, followed by any values of its paths. It is empty without a result, and after an upload.
+/// </param>
 [GenerateSerializer]
 [Alias("ScenarioGrid.TaskOutcome")]
 [Immutable]
@@ -24,11 +26,20 @@ internal sealed record TaskOutcome(
     [Id(6)]
     public string? Failure { get; init; }
 
-    /// <summary>The other silos whose partitions entered the result without verification, or null.</summary>
+    /// <summary>The other silos whose partitions or ranges entered the result without verification, or null.</summary>
     [Id(7)]
-    public string[]? PartitionHosts { get; init; }
+    public string[]? Contributors { get; init; }
 
     /// <summary>The hash of the result if it was sent with <see cref="ICampaignGrain.Upload"/>.</summary>
     [Id(8)]
     public ulong? UploadHash { get; init; }
+
+    /// <summary>True if the cell has no result because it should be divided. The work was its first time slice.
+    /// </summary>
+    [Id(9)]
+    public bool IsHandedBack { get; init; }
+
+    /// <summary>The number of bytes at the end of <see cref="Result"/> that hold the values of its paths.</summary>
+    [Id(10)]
+    public int PathBytes { get; init; }
 }

@@ -18,4 +18,12 @@ internal sealed record WorkReport([property: Id(0)] byte[][] Results, [property:
     /// <summary>The path-ticks of the cell in progress, including those of earlier reports.</summary>
     [Id(3)]
     public long UnfinishedPathTicks { get; init; }
+
+    /// <summary>True if the grain has given up its cell, which should be divided.</summary>
+    [Id(4)]
+    public bool IsHandedBack { get; init; }
+
+    /// <summary>The paths of the finished cells in the <see cref="Runs.SweptPathFormat"/>, or null.</summary>
+    [Id(5)]
+    public IReadOnlyDictionary<long, byte[]>? SweptPaths { get; init; }
 }

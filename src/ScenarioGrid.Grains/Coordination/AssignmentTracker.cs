@@ -22,6 +22,18 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
     /// <summary>The number of assignments.</summary>
     public int Count => _silos.Values.Sum(silo => silo.Assignments.Count);
 
+    /// <summary>The number of workers. A member that has not called yet is assumed to be like the others.</summary>
+    public int Workers
+    {
+        get
+        {
+            var known = _silos.Values.Where(silo => silo.Request is not null).ToList();
+            var members = services.Runtime.ActiveSilos.Except(ledger.FaultySilos);
+            var expected = members.Except(known.Select(silo => silo.Name)).Count();
+            return known.Count == 0 ? 0 : known.Sum(silo => silo.Workers) * (known.Count + expected) / known.Count;
+        }
+    }
+
     /// <summary>The path-ticks that the running tasks have computed so far.</summary>
     public long UnfinishedPathTicks => _silos.Values.Sum(silo => silo.Request?.UnfinishedPathTicks ?? 0);
 
@@ -100,16 +112,21 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
     {
         const int BitsPerRequest = 16;
 
+        var campaign = writer.Campaign;
+        var dividesCells = offers.Count > 0 && DividedCells.AreAllowed(campaign.Cells, Workers);
         var granted = new Assignment[offers.Count];
         foreach (var (position, offer) in offers.Index())
         {
             var (shard, indices, overdue) = offer;
             var id = (silo.Request!.Sequence << BitsPerRequest) + position;
+            var isNewCell = !shard.IsCase && !shard.Record.Done.Contains(indices[0]);
             var assignment = new Assignment(id, shard.Number, Array.ConvertAll(indices, shard.GetCell))
             {
                 IsVerification = shard.Record.Done.Contains(indices[0]),
                 IsTakeover = offer.IsTakeover,
                 IsSuspect = offer.IsSuspect,
+                MayBeDivided = isNewCell && dividesCells && indices.Length == 1,
+                KeepsPaths = isNewCell && campaign.Size.KeepsPaths,
             };
             var active = Add(silo, assignment);
             if (overdue is not null)
@@ -151,7 +168,12 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             var shard = ledger[outcome.Shard];
             var active = silo.Assignments.GetValueOrDefault(outcome.Assignment);
             active?.LastProgress = LastResultAt;
-            if (outcome.Failure is null)
+            ledger.Rate.Add(outcome.Seconds, outcome.PathTicks);
+            if (outcome.IsHandedBack)
+            {
+                RecordHandBack(outcome.Cell, active);
+            }
+            else if (outcome.Failure is null)
             {
                 ledger.Commit(name, outcome);
                 silo.GetDurations(shard).Add(outcome.Seconds / (shard.Case?.Paths ?? 1));
@@ -267,6 +289,16 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
         }
 
         return silo;
+    }
+
+    private void RecordHandBack(long cell, ActiveAssignment? active)
+    {
+        ledger.Division.AddCell(cell);
+        if (active is not null)
+        {
+            MustSave |= active.IsSaved;
+            Remove(active);
+        }
     }
 
     private void RecordError(ActiveAssignment active, int index, string error)

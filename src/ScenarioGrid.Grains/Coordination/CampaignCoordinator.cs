@@ -52,6 +52,8 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     private ResultLedger _ledger = null!;
     private AssignmentTracker _tracker = null!;
     private TaskSelector _selector = null!;
+    private CaseQueue _cases = null!;
+    private DividedCells _divided = null!;
     private CampaignLifecycle _lifecycle = null!;
     private long _checkedAt = services.Time.GetTimestamp();
 
@@ -160,10 +162,12 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     /// <summary>Runs the campaign to its end. Returns false if another silo should coordinate it.</summary>
     private async Task<bool> ScheduleAsync(CancellationToken stop)
     {
-        _ledger = new ResultLedger(_writer, services.Store, services.Log);
+        _ledger = new ResultLedger(_writer, services.Store, services.Log) { StoresRanges = storage is not null };
         _tracker = new AssignmentTracker(_ledger, _writer, services);
         _selector = new TaskSelector(_ledger, _tracker, _writer.Campaign, services);
-        _lifecycle = new CampaignLifecycle(_ledger, _writer, services, _wake, stop);
+        _cases = new CaseQueue(_ledger, _wake);
+        _divided = new DividedCells(_ledger, _writer, _cases, services, _wake);
+        _lifecycle = new CampaignLifecycle(_ledger, _writer, _cases, services, _wake, stop);
         await _ledger.RefreshFaultySilosAsync();
         if (!IsHostSuitable)
         {
@@ -172,6 +176,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
 
         await _writer.ClaimAsync(_lifecycle.GetProgress());
         Started?.Invoke();
+        await _ledger.RestoreAsync();
         services.Log.LogInformation("this silo coordinates campaign {Campaign}", _writer.Campaign.Id);
         await UseStorageAsync(state => state.ReadStateAsync());
         if (storage is { RecordExists: true })
@@ -185,7 +190,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         while (IsHostSuitable && !IsHostSlow)
         {
             stop.ThrowIfCancellationRequested();
-            await RunRoundAsync();
+            await RunRoundAsync(stop);
             if (!_writer.Campaign.IsActive)
             {
                 return true;
@@ -197,12 +202,13 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         return false;
     }
 
-    private async Task RunRoundAsync()
+    private async Task RunRoundAsync(CancellationToken stop)
     {
         var isCheckDue = services.Time.GetElapsedTime(_checkedAt) >= CheckInterval;
         PendingReport[] reports = [.. _reports];
         PendingTake[] takes = [.. _takes];
         await ApplyAsync(reports, takes, isCheckDue);
+        await AdvanceDivisionAsync(stop);
         var responses = Array.ConvertAll(takes, take => CreateResponse(take, isCheckDue));
 
         // Results are written before the schedule, which forgets the failures of the tasks that have ended.
@@ -233,13 +239,14 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
             take.Response.SetResult(response!);
         }
 
+        _cases.Deliver();
         await _lifecycle.AdvanceAsync();
         _ledger.CloseUnusedShards();
     }
 
     private async Task ApplyAsync(PendingReport[] reports, PendingTake[] takes, bool isCheckDue)
     {
-        await _lifecycle.OpenCasesAsync();
+        await _cases.OpenAsync();
         foreach (var take in takes)
         {
             await _tracker.ReconcileAsync(take.Request);
@@ -259,6 +266,17 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         _checkedAt = isCheckDue ? services.Time.GetTimestamp() : _checkedAt;
         _tracker.ReclaimLostTasks();
         _selector.WaiveVerification();
+    }
+
+    private async Task AdvanceDivisionAsync(CancellationToken stop)
+    {
+        // A batch that counted on the workers of replicas would need a second round.
+        var workers = _tracker.Workers;
+        var replicas = _ledger.ShardsWithWork.Sum(shard => shard.Assignments.Count(a => a.Granted.IsVerification));
+        _cases.Workers = Math.Max(1, Math.Max(workers - replicas, workers / 2));
+
+        await _divided.AdvanceAsync(stop);
+        _ledger.Division.Flush();
     }
 
     /// <summary>Assigns tasks to a silo. Returns null if its request waits for longer.</summary>

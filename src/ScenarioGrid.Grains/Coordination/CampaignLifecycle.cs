@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Coordination;
@@ -12,26 +10,15 @@ namespace ScenarioGrid.Grains.Coordination;
 /// beginning, and computes only the cases that are missing.
 /// </remarks>
 internal sealed class CampaignLifecycle(
-    ResultLedger ledger, FencedWriter writer, CoordinatorServices services, WakeSignal wake, CancellationToken stop)
-    : ICaseQueue
+    ResultLedger ledger, FencedWriter writer, CaseQueue cases, CoordinatorServices services, WakeSignal wake,
+    CancellationToken stop)
 {
     private const string AuditStep = "audit";
 
-    private readonly ConcurrentQueue<CaseTask[]> _requested = new();
-    private readonly List<(CaseTask Task, OpenShard Shard)> _awaited = [];
     private Task<AuditOutcome>? _audit;
     private int _auditedRevision;
 
-    public string Step { get; set; } =
-        writer.Campaign.State == CampaignState.Auditing ? AuditStep : TaskProgress.Sweep;
-
     private CampaignRecord Campaign => writer.Campaign;
-
-    public void Enqueue(CaseTask[] cases)
-    {
-        _requested.Enqueue(cases);
-        wake.Set();
-    }
 
     /// <summary>Returns the state of the queue.</summary>
     /// <param name="running">The number of tasks that workers are computing.</param>
@@ -40,10 +27,19 @@ internal sealed class CampaignLifecycle(
     {
         var others = ledger.ShardsWithWork.Sum(shard => shard.IsCase ? 1 : shard.Record.Unverified.Count);
         var cellPathTicks = Math.Max(1.0, Campaign.Size.PathTicks) * (1 + Campaign.Size.StressCases);
-        return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, Step, services.Silo.Name)
+        var partialCells = Math.Min(pathTicks / cellPathTicks, running);
+        if (ledger.Division.Cells.Count > 0)
+        {
+            var swept = pathTicks + writer.GetCounter(CounterNames.PathTicksPrefix + TaskProgress.Sweep);
+            partialCells = Math.Max(0, swept / cellPathTicks - (Campaign.Cells - ledger.OpenCells));
+        }
+
+        var isAuditDue = cases.Step == TaskProgress.Sweep && Campaign.State == CampaignState.Auditing;
+        var step = isAuditDue ? AuditStep : cases.Step;
+        return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, step, services.Silo.Name)
         {
             UnfinishedPathTicks = pathTicks,
-            PartialCells = Math.Min(pathTicks / cellPathTicks, Math.Min(running, ledger.OpenCells)),
+            PartialCells = Math.Min(partialCells, ledger.OpenCells),
         };
     }
 
@@ -62,29 +58,16 @@ internal sealed class CampaignLifecycle(
         }
 
         var shards = Enumerable.Range(0, Shard.CountShards(Campaign.Cells)).Select(shard => (long)shard);
-        var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
-        await ledger.RewriteAsync(shards.Concat(cases), Reopen, GetProgress());
+        var stored = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
+        await ledger.RewriteAsync(shards.Concat(stored), Reopen, GetProgress());
         writer.Update(Campaign with { IsRetrying = false });
         writer.Log($"{failed} failed configurations are computed again");
     }
 
-    /// <summary>Makes tasks of the cases that the decision has asked for.</summary>
-    public async Task OpenCasesAsync()
-    {
-        while (_requested.TryDequeue(out var cases))
-        {
-            await ledger.OpenAsync(cases.Select(task => task.Key));
-            foreach (var task in cases)
-            {
-                _awaited.Add((task, await ledger.OpenCaseAsync(task)));
-            }
-        }
-    }
-
-    /// <summary>Hands results to the decision, and starts or ends the audit. All changes must be stored.</summary>
+    /// <summary>Starts or ends the audit. All changes must be stored.</summary>
+    /// <remarks>The audit starts before the cells are verified, and is repeated if one of them proves wrong.</remarks>
     public async Task AdvanceAsync()
     {
-        _awaited.RemoveAll(entry => TryComplete(entry.Task, entry.Shard));
         if (_audit is { IsFaulted: true })
         {
             await HandleFailureAsync(_audit.Exception.GetBaseException());
@@ -96,39 +79,18 @@ internal sealed class CampaignLifecycle(
             _audit = null;
             wake.Set();
         }
-        else if (_audit is null && ledger.IsComplete)
+        else if (_audit is null && ledger.HasAllCells)
         {
-            Step = AuditStep;
+            cases.Step = AuditStep;
             writer.Update(Campaign with { State = CampaignState.Auditing });
             await ledger.WriteAsync(GetProgress());
             _auditedRevision = ledger.Revision;
             var faultySilos = ledger.FaultySilos.ToHashSet();
             _audit = services.Runtime.RunOutsideGrainAsync(
-                () => services.Audit.RunAsync(Campaign, faultySilos, this, stop));
+                () => services.Audit.RunAsync(Campaign, faultySilos, cases, stop));
             _ = _audit.ContinueWith(
                 _ => wake.Set(), stop, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
         }
-    }
-
-    private static bool TryComplete(CaseTask task, OpenShard shard)
-    {
-        if (shard.CaseResult is not { } result)
-        {
-            return false;
-        }
-
-        // A decision must not depend on faults of the cluster, so it cannot continue without this case.
-        var isDisputed = result.Error?.StartsWith(SplitRun.Disagreement, StringComparison.Ordinal) == true;
-        if (isDisputed || shard.Record.Quarantined.Count > 0)
-        {
-            task.Result.SetException(new InvalidOperationException($"{shard.Describe(0)}: {result.Error}"));
-        }
-        else
-        {
-            task.Result.SetResult(result);
-        }
-
-        return true;
     }
 
     /// <summary>Cancels the campaign, unless the audit could succeed when it is repeated.</summary>
@@ -165,7 +127,7 @@ internal sealed class CampaignLifecycle(
         if (audit.Invalid.Count > 0)
         {
             var cells = audit.Invalid.Values.Sum(invalid => invalid.Count);
-            Step = TaskProgress.Sweep;
+            cases.Step = TaskProgress.Sweep;
             writer.Count(CounterNames.Reopened, cells);
             writer.Log($"audit: {cells} configurations have no valid result and are computed again");
             await ledger.RewriteAsync(
@@ -180,6 +142,7 @@ internal sealed class CampaignLifecycle(
         if (audit.Evidence is { } evidence)
         {
             writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
+            writer.Add(new StoreEffect.Put(StoreKeys.Map(Campaign.Id), audit.Map ?? []));
         }
 
         // After a dispute the cases are kept, so that a retry can settle it.
@@ -187,6 +150,7 @@ internal sealed class CampaignLifecycle(
         if (isUndisputed)
         {
             writer.Add(await writer.RetryAsync(new ShardReader(services.Store, Campaign).PrepareDeletionOfCasesAsync));
+            writer.SetCounter(CounterNames.ValueBytes, 0);
         }
 
         writer.Log($"completed: {audit.Done} configurations, {audit.Failed} failed, sha256 {audit.Hash}");
@@ -211,8 +175,8 @@ internal sealed class CampaignLifecycle(
             shard.Case is null || shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : [],
             ledger.IsVerified);
 
-        var cases = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
-        await ledger.RewriteAsync(cases, Drop, GetProgress());
+        var stored = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);
+        await ledger.RewriteAsync(stored, Drop, GetProgress());
     }
 
     private async Task EndAsync(CampaignRecord ended)

@@ -87,10 +87,13 @@ internal sealed class CompletionAudit(
             ? (await store.ReadAsync(StoreKeys.Decision(campaign.Id)))[0].Value
             : null;
         var evidence = (stored is null ? null : DecisionFormat.Read(stored, outcome.Hash))
-            ?? await decisions!.GatherEvidenceAsync(decision, cases, stop);
+            ?? await decisions!.GatherEvidenceAsync(campaign, decision, cases, stop);
+        assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
+        var hasMap = assessment.Status != RunStatus.Incomplete && decision.KeepsAllCells;
         return outcome with
         {
-            Assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0),
+            Assessment = assessment,
+            Map = hasMap ? await decisions!.DrawMapAsync(campaign, decision.GetState(evidence), cases, stop) : null,
             Evidence = DecisionFormat.Write(evidence, outcome.Hash),
         };
     }
@@ -109,4 +112,7 @@ internal sealed record AuditOutcome(
 {
     /// <summary>The serialised evidence of the decision, or null if there is none.</summary>
     public byte[]? Evidence { get; init; }
+
+    /// <summary>The serialised stress map, or null if there is none.</summary>
+    public byte[]? Map { get; init; }
 }

@@ -8,4 +8,4 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <summary>The services of a silo that its coordinators use.</summary>
 internal sealed record CoordinatorServices(
     IJobStore Store, CampaignRepository Campaigns, CompletionAudit Audit, LocalSilo Silo, StoreMonitor Monitor,
-    IClusterRuntime Runtime, TimeProvider Time, ILogger<CampaignCoordinator> Log);
+    IClusterRuntime Runtime, TimeProvider Time, ILogger<CampaignCoordinator> Log, IDecisionService? Decisions = null);

@@ -1,51 +1,97 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.StressMaps;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Coordination;
 
-/// <summary>Runs the decision process on a thread of its own, which only waits for cases and evaluates them.</summary>
+/// <summary>Runs each piece of work on a thread of its own, which only waits for cases and evaluates them.</summary>
 /// <param name="plans">The silo's plans.</param>
+/// <param name="store">The job store, which is only read.</param>
+/// <param name="division">The choice of the cases to divide.</param>
+/// <param name="memory">The budget for the values of divided cells.</param>
 /// <param name="localRun">The run of an embedded silo, whose folder keeps the finished cases, or null.</param>
-internal sealed class DecisionService(PlanCache plans, RunFolder? localRun = null) : IDecisionService
+/// <param name="localPaths">The values of the paths of that run, or null.</param>
+internal sealed class DecisionService(
+    PlanCache plans, IJobStore store, DivisionPolicy division, DecisionMemoryBudget memory, RunFolder? localRun = null,
+    IPathValueCache? localPaths = null) : IDecisionService
 {
     public Task<SweepDecision?> BeginAsync(CampaignRecord campaign) => plans.BeginFollowUpAsync(campaign);
 
-    public Task<DecisionEvidence> GatherEvidenceAsync(SweepDecision decision, ICaseQueue cases, CancellationToken stop)
+    public async Task<TaskOutcome> JoinCellAsync(
+        CampaignRecord campaign, long cell, ICaseQueue cases, CancellationToken stop)
     {
+        var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
+        var runner = new QueueRunner(plan.Campaign, cases, new ShardReader(store, campaign), stop)
+        {
+            Policy = division,
+            Share = DividedCells.GetShare(campaign.Cells),
+        };
+        TaskOutcome Join()
+        {
+            var collector = campaign.Size.KeepsPaths && localPaths is null ? new PathCollector() : null;
+            var result = DividedCell.Run(plan, cell, runner, localPaths ?? collector);
+            var paths = collector?.Take(result) ?? [];
+            return new TaskOutcome(Assignment: 0, cell / Shard.Capacity, cell, [.. result.ToBytes(), .. paths])
+            {
+                PathBytes = paths.Length,
+                Contributors = runner.Authors,
+            };
+        }
+
+        var valueBytes = (long)plan.Campaign.Paths * plan.Campaign.Measures.Count * sizeof(double);
+        return await memory.RunAsync(campaign.Owner, valueBytes, () => RunOnOwnThreadAsync(Join, stop), stop);
+    }
+
+    public async Task<DecisionEvidence> GatherEvidenceAsync(
+        CampaignRecord campaign, SweepDecision decision, ICaseQueue cases, CancellationToken stop)
+    {
+        ICaseRunner runner = await CreateRunnerAsync(campaign, cases, stop);
         DecisionEvidence Gather()
         {
-            ICaseRunner runner = new QueueRunner(cases, stop);
             using var stored = localRun is null ? null : new StoredCaseRunner(localRun, runner);
             return decision.GatherEvidence(stored ?? runner, forReport: true, stop);
         }
 
-        return Task.Factory.StartNew(Gather, stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        return await RunOnOwnThreadAsync(Gather, stop);
     }
 
-    private sealed class QueueRunner(ICaseQueue queue, CancellationToken stop) : ICaseRunner
+    public async Task<byte[]?> DrawMapAsync(
+        CampaignRecord campaign, DecisionState state, ICaseQueue cases, CancellationToken stop)
     {
-        public void BeginStep(string name) => queue.Step = name;
-
-        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
-
-        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
+        var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
+        if (!await plans.WantsMapAsync(campaign) || !StressMapper.IsDefaultFor(plan.Campaign))
         {
-            async Task<CellResult> AwaitAsync(CaseTask task, int position)
-            {
-                var result = await task.Result.Task;
-                report(position, result);
-                return result;
-            }
-
-            CaseTask[] cases =
-                [.. requests.Select(request => new CaseTask(request.ToJson(), request.Paths, queue.Step))];
-            queue.Enqueue(cases);
-            return Task.WhenAll(cases.Select(AwaitAsync)).WaitAsync(stop).GetAwaiter().GetResult();
+            return null;
         }
+
+        var runner = await CreateRunnerAsync(campaign, cases, stop);
+        try
+        {
+            var map = await RunOnOwnThreadAsync(() => StressMapper.Compute(state, runner), stop);
+            return StoredMap.Write(map, CellResult.Hash(state.SweepResults));
+        }
+        catch (Exception e) when (e is not (OperationCanceledException or StoreException))
+        {
+            // The verdict stands without a map. The client tries again, and reports the error.
+            return null;
+        }
+    }
+
+    private static Task<T> RunOnOwnThreadAsync<T>(Func<T> work, CancellationToken stop) =>
+        Task.Factory.StartNew(work, stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    private async Task<QueueRunner> CreateRunnerAsync(CampaignRecord campaign, ICaseQueue cases, CancellationToken stop)
+    {
+        var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
+        return new QueueRunner(plan.Campaign, cases, new ShardReader(store, campaign), stop) { Policy = division };
     }
 }

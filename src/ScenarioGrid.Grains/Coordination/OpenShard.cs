@@ -15,7 +15,7 @@ internal sealed class OpenShard(long number, ShardRecord record)
     /// <summary>The state that is stored. It must be changed only through <see cref="ResultLedger"/>.</summary>
     public ShardRecord Record => record;
 
-    /// <summary>True if the shard's only task is a case after the sweep.</summary>
+    /// <summary>True if the shard's only task is a case, or a range of its paths.</summary>
     public bool IsCase => number < 0;
 
     /// <summary>The case, or null for cells and for a case that this coordinator has not asked for yet.</summary>
@@ -33,6 +33,9 @@ internal sealed class OpenShard(long number, ShardRecord record)
     /// <summary>The failure history of the open tasks that have one, by index.</summary>
     public SortedDictionary<int, TaskFailures> Failures { get; } = [];
 
+    /// <summary>The cells that the coordinator is joining from ranges. No worker gets them.</summary>
+    public CellSet Divided { get; } = new();
+
     /// <summary>The open tasks that have never failed and that no worker holds.</summary>
     public CellSet FreshTasks => ExceptAssigned(record.Open).Except(new CellSet(Failures.Keys));
 
@@ -46,10 +49,10 @@ internal sealed class OpenShard(long number, ShardRecord record)
     public TaskFailures GetFailures(int index) =>
         Failures.GetValueOrDefault(index) ?? new TaskFailures(number, index, Deaths: 0, FailedOn: []);
 
-    /// <summary>Returns those of the given tasks that no worker holds.</summary>
+    /// <summary>Returns those of the given tasks that neither a worker nor the coordinator holds.</summary>
     public CellSet ExceptAssigned(CellSet tasks)
     {
-        var assigned = new CellSet();
+        var assigned = new CellSet(Divided.Indices);
         Assignments.ForEach(assignment => assigned.Add(assignment.Remaining));
         return tasks.Except(assigned);
     }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
@@ -36,6 +37,15 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>The first shard that was not read yet. All earlier ones are complete or open.</summary>
     private int _nextShard;
 
+    /// <summary>False if no other coordinator can take over, so that storing the values of ranges is useless.</summary>
+    public bool StoresRanges { get; init; } = true;
+
+    /// <summary>The cells and cases that are divided.</summary>
+    public StoredDivision Division { get; } = new(writer, store);
+
+    /// <summary>The measured speed of the campaign's tasks.</summary>
+    public WorkRate Rate { get; } = new();
+
     /// <summary>The shards in memory, in the order in which they were opened.</summary>
     public IEnumerable<OpenShard> Shards => _open.Values;
 
@@ -60,11 +70,23 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>The number of cells without a result.</summary>
     public long OpenCells => Math.Max(0, writer.Campaign.Cells - writer.GetCounter(CounterNames.Done));
 
+    /// <summary>True if every cell has a result, which may still await its verification.</summary>
+    public bool HasAllCells =>
+        _nextShard == _shardCount && Shards.All(shard => shard.IsCase || shard.Record.Open.Count == 0);
+
     /// <summary>True if every cell and every requested case has a result, and no verification is pending.</summary>
     public bool IsComplete => _nextShard == _shardCount && !ShardsWithWork.Any();
 
     /// <summary>Returns a shard that is open.</summary>
     public OpenShard this[long shard] => _open[shard];
+
+    /// <summary>Reads the division and the speed that earlier coordinators have found.</summary>
+    public Task RestoreAsync()
+    {
+        var microseconds = writer.GetCounter(CounterNames.MicrosecondsPrefix + TaskProgress.Sweep);
+        Rate.Add(microseconds / 1e6, writer.GetCounter(CounterNames.PathTicksPrefix + TaskProgress.Sweep));
+        return Division.LoadAsync();
+    }
 
     /// <summary>Reads the shards that are not in memory.</summary>
     public async Task OpenAsync(IEnumerable<long> shards)
@@ -98,7 +120,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         var shard = _open[task.Key];
 
         // The copy does not keep the result in memory.
-        shard.Case = new CaseTask(task.Request, task.Paths, task.Step);
+        shard.Case = new CaseTask(task.Request, task.Paths, task.Step) { IsRange = task.IsRange };
         _cases[task.Key] = shard.Case;
         if (shard.Record.Done.Count > 0)
         {
@@ -111,6 +133,13 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         }
 
         return shard;
+    }
+
+    /// <summary>Stops waiting for a case. It is not assigned again.</summary>
+    public void AbandonCase(OpenShard shard)
+    {
+        shard.Case = null;
+        _cases.Remove(shard.Number);
     }
 
     /// <summary>Changes any number of shards in bounded memory, and then searches all for open cells again.</summary>
@@ -139,9 +168,10 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     {
         var shard = _open[outcome.Shard];
         var index = ShardRecord.GetIndex(outcome.Cell);
-        var result = CellResult.Read(outcome.Result);
+        var bytes = outcome.PathBytes == 0 ? outcome.Result : outcome.Result[..^outcome.PathBytes];
+        var result = CellResult.Read(bytes);
         var hash = ShardRecord.ComputeHash(result);
-        var author = outcome.PartitionHosts is { } hosts ? ResultAuthor.Create(silo, hosts) : silo;
+        var author = ResultAuthor.Create(silo, outcome.Contributors ?? []);
         var storedHash = shard.Record.GetHash(index);
         var storedAuthor = shard.Record.Verification.GetAuthor(index);
         if (hash == storedHash && author == storedAuthor)
@@ -156,7 +186,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         {
             var problem = $"NONDETERMINISM: the result of {shard.Describe(index)} has hash {hash:x16} on {author} and "
                 + $"{storedHash:x16} on {storedAuthor ?? "other silos"}";
-            writer.Add(new StoreEffect.Append(StoreKeys.Conflicts(_id), outcome.Result, MaxStoredConflicts));
+            writer.Add(new StoreEffect.Append(StoreKeys.Conflicts(_id), bytes, MaxStoredConflicts));
             writer.Count(CounterNames.Conflicts);
             writer.Log(problem);
             GridMeter.Conflicts.Add(1);
@@ -167,12 +197,13 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         {
             case CommitOutcome.Stored:
                 CountWork(shard, outcome);
-                Store(shard, result, outcome.Result);
+                Store(shard, result, bytes);
+                StorePaths(outcome);
                 break;
             case CommitOutcome.Corrected:
                 Revision++;
                 writer.Log($"{shard.Describe(index)}: the stored result was wrong and is replaced");
-                Store(shard, result, outcome.Result);
+                Store(shard, result, bytes);
                 break;
             case CommitOutcome.Confirmed:
                 writer.Count(shard.IsCase ? CounterNames.ConfirmedCases : CounterNames.Confirmed);
@@ -269,9 +300,31 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         writer.Count(CounterNames.MicrosecondsPrefix + phase, (long)(outcome.Seconds * 1e6));
     }
 
+    private void StorePaths(TaskOutcome outcome)
+    {
+        if (outcome.PathBytes > 0 && TryReserve(outcome.PathBytes))
+        {
+            writer.Add(new StoreEffect.Put(StoreKeys.Paths(_id, outcome.Cell), outcome.Result[^outcome.PathBytes..]));
+        }
+    }
+
+    /// <summary>Takes room for the values of paths from the memory that was reserved at admission.</summary>
+    private bool TryReserve(int bytes)
+    {
+        var fits = writer.GetCounter(CounterNames.ValueBytes) + bytes <= writer.Campaign.Size.ValueBytes;
+        writer.Count(CounterNames.ValueBytes, fits ? bytes : 0);
+        return fits;
+    }
+
     private void Store(OpenShard shard, CellResult result, byte[] bytes)
     {
-        _unwritten[shard].Add(bytes);
+        // A range whose values are not stored still has its hash. A new coordinator computes it again.
+        var hasValues = shard.Case is { IsRange: true } && result.Error is null;
+        if (!hasValues || (StoresRanges && TryReserve(bytes.Length)))
+        {
+            _unwritten[shard].Add(bytes);
+        }
+
         if (shard.IsCase)
         {
             shard.CaseResult = result;

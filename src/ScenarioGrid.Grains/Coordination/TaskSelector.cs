@@ -23,8 +23,9 @@ internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignmen
 
 /// <summary>The scheduling policy, which chooses the next tasks for a silo.</summary>
 /// <remarks>
-/// Verification comes first, so that a faulty silo is found early. Tasks that have failed follow, one per assignment,
-/// and then new tasks. A silo for which none is left duplicates the overdue tasks of other silos (hedging).
+/// The verification of cells comes first, so that a faulty silo is found early. Tasks that have failed follow, one per
+/// assignment, and then new tasks. The verification of cases comes last, because only the verdict waits for it. A silo
+/// for which nothing is left duplicates the overdue tasks of other silos (hedging).
 /// </remarks>
 internal sealed class TaskSelector(
     ResultLedger ledger, AssignmentTracker tracker, CampaignRecord campaign, CoordinatorServices services)
@@ -75,10 +76,11 @@ internal sealed class TaskSelector(
 
         IEnumerable<TaskOffer>[] byPriority =
         [
-            shards.SelectMany(shard => FindVerifications(silo, shard)),
+            shards.Where(shard => !shard.IsCase).SelectMany(shard => FindVerifications(silo, shard)),
             failed[false],
             suspects.Where(IsAccepted).Take(isolated),
             FindFreshTasks(silo, shards),
+            shards.Where(shard => shard.IsCase).SelectMany(shard => FindVerifications(silo, shard)),
         ];
 
         // A silo that has stopped responding may have crashed, so its tasks are isolated like suspects.
@@ -134,19 +136,10 @@ internal sealed class TaskSelector(
     /// <summary>Returns the tasks that were never attempted. The current configuration and the proposal lead.</summary>
     private IEnumerable<TaskOffer> FindFreshTasks(SiloSession silo, List<OpenShard> shards)
     {
-        var others = FindOtherFreshTasks(silo, shards);
         var first = ledger.FirstCells
             .Select(cell => new TaskOffer(ledger[cell / Shard.Capacity], [ShardRecord.GetIndex(cell)]))
-            .Where(offer => offer.Shard.FreshTasks.Contains(offer.Indices[0])).ToList();
-        var held = ledger.FirstCells.Count(cell => silo.Assignments.Values.Any(a => a.Granted.Cells.Contains(cell)));
-        if (first.Count + held == 0)
-        {
-            return others;
-        }
-
-        // Workers without a task take blocks of the cells on their silo, so those that can help get no other cell.
-        var helpers = (first.Count + held) * campaign.Size.MaxHelpers;
-        return first.Concat(others.Take(silo.Workers - silo.Assignments.Count - first.Count - helpers));
+            .Where(offer => offer.Shard.FreshTasks.Contains(offer.Indices[0]));
+        return first.Concat(FindOtherFreshTasks(silo, shards));
     }
 
     /// <summary>Returns the fresh tasks apart from the first cells, in ascending order until near the end.</summary>

@@ -17,22 +17,13 @@ public sealed class ComputePool : IDisposable
     /// <summary>Total time to wait for the threads to exit when the pool is disposed.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(1);
 
-    /// <summary>
-    /// Time for which a thread is kept for the next time slice or task of the work that last used it. It covers the
-    /// grain calls and store operations in between.
-    /// </summary>
-    private static readonly TimeSpan ReservationTime = TimeSpan.FromMilliseconds(50);
-
     private readonly Queue<Job> _jobs = new();
-    private readonly Queue<long> _reservedAt = new();
     private readonly List<Job> _running = [];
     private readonly List<Job> _stuck = [];
     private readonly List<Thread> _threads = [];
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly ITimer _watchdog;
-    private int _regularJobs;
-    private int _spareJobs;
     private bool _isDisposed;
 
     /// <param name="threads">Number of threads, which is also the number of worker slots.</param>
@@ -73,46 +64,19 @@ public sealed class ComputePool : IDisposable
         }
     }
 
-    /// <summary>Number of threads that <see cref="RunAsync"/> is not using and has not just used.</summary>
-    public int SpareThreads
-    {
-        get
-        {
-            lock (_jobs)
-            {
-                DropExpiredReservations();
-                return Math.Max(0, Threads - _regularJobs - _reservedAt.Count);
-            }
-        }
-    }
-
     /// <summary>Runs an action on a compute thread.</summary>
     /// <exception cref="TimeoutException">The action did not finish in time, and its thread was abandoned.</exception>
     public Task RunAsync(Action action)
     {
+        var job = new Job(action);
         lock (_jobs)
         {
-            DropExpiredReservations();
-            _reservedAt.TryDequeue(out _);
-            _regularJobs++;
-            return Enqueue(new Job(action, isSpare: false));
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            _jobs.Enqueue(job);
+            Monitor.Pulse(_jobs);
         }
-    }
 
-    /// <summary>Runs an action on one of the <see cref="SpareThreads"/>, or returns null if none is free.</summary>
-    /// <exception cref="TimeoutException">The action did not finish in time, and its thread was abandoned.</exception>
-    public Task? TryRunOnSpareThread(Action action)
-    {
-        lock (_jobs)
-        {
-            if (_spareJobs >= SpareThreads)
-            {
-                return null;
-            }
-
-            _spareJobs++;
-            return Enqueue(new Job(action, isSpare: true));
-        }
+        return job.Done.Task;
     }
 
     public void Dispose()
@@ -133,34 +97,6 @@ public sealed class ComputePool : IDisposable
             var remaining = ShutdownTimeout - Stopwatch.GetElapsedTime(shutdownStart);
             thread.Join(remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero);
         }
-    }
-
-    private Task Enqueue(Job job)
-    {
-        ObjectDisposedException.ThrowIf(_isDisposed, this);
-        _jobs.Enqueue(job);
-        Monitor.Pulse(_jobs);
-        return job.Done.Task;
-    }
-
-    private void DropExpiredReservations()
-    {
-        while (_reservedAt.TryPeek(out var since) && _time.GetElapsedTime(since) > ReservationTime)
-        {
-            _reservedAt.Dequeue();
-        }
-    }
-
-    private void RecordEnd(Job job)
-    {
-        if (job.IsSpare)
-        {
-            _spareJobs--;
-            return;
-        }
-
-        _regularJobs--;
-        _reservedAt.Enqueue(_time.GetTimestamp());
     }
 
     private void AddThread()
@@ -194,8 +130,6 @@ public sealed class ComputePool : IDisposable
                     _stuck.Remove(job);
                     return;
                 }
-
-                RecordEnd(job);
             }
 
             if (failure is null)
@@ -237,7 +171,6 @@ public sealed class ComputePool : IDisposable
             foreach (var stuck in _running.Where(j => _time.GetElapsedTime(j.StartedAt) > _timeout).ToList())
             {
                 _running.Remove(stuck);
-                RecordEnd(stuck);
                 _stuck.Add(stuck);
                 _threads.Remove(stuck.Thread!);
                 AbandonedThreads++;
@@ -248,11 +181,9 @@ public sealed class ComputePool : IDisposable
         }
     }
 
-    private sealed class Job(Action action, bool isSpare)
+    private sealed class Job(Action action)
     {
         public Action Action { get; } = action;
-
-        public bool IsSpare { get; } = isSpare;
 
         public TaskCompletionSource Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

@@ -5,13 +5,11 @@ using ScenarioGrid.Grains.Liveness;
 namespace ScenarioGrid.Grains.Execution;
 
 /// <summary>
-/// The placement policy for partitions and ranges of blocks. Eligible silos run the same engine version, respond,
-/// and are neither draining nor fenced.
+/// The placement policy for partitions. Eligible silos run the same engine version, respond, and are
+/// neither draining nor fenced.
 /// </summary>
 internal sealed class PartitionPlacement(ClusterView cluster, ILocalSiloDetails local, LocalSilo host)
 {
-    private static readonly TimeSpan BusyRefreshAge = TimeSpan.FromSeconds(3);
-
     /// <summary>The address of this silo.</summary>
     public SiloAddress LocalSilo => local.SiloAddress;
 
@@ -20,24 +18,6 @@ internal sealed class PartitionPlacement(ClusterView cluster, ILocalSiloDetails 
     {
         var view = await cluster.GetAsync(ClusterView.RefreshAge);
         return [.. view.Where(IsEligiblePeer).Select(GetAddress).Append(LocalSilo).Order()];
-    }
-
-    /// <summary>
-    /// Returns one cell's share of the spare threads of other silos, as the silo of each thread. The share is twice an
-    /// equal one, which limits the number of rejected requests when many cells compete for few threads.
-    /// </summary>
-    public async Task<IReadOnlyList<SiloAddress>> FindSpareThreadsAsync()
-    {
-        // While all workers are busy the view is refreshed less often, because every silo with a large cell reads it.
-        var maxAge = cluster.Last.Any(report => report.SpareThreads > 0) ? ClusterView.RefreshAge : BusyRefreshAge;
-        var view = await cluster.GetAsync(maxAge);
-        SiloAddress[] threads = [.. view.Where(IsEligiblePeer)
-            .SelectMany(report => Enumerable.Repeat(GetAddress(report), report.SpareThreads)).Order()];
-        var owners = Math.Max(1, view.Sum(report => report.Summary.Slots.Length - report.SpareThreads));
-        var share = (2 * threads.Length + owners - 1) / owners;
-
-        // Each silo starts with the silos after it, so that owners prefer different ones.
-        return [.. threads.OrderBy(silo => silo.CompareTo(LocalSilo) < 0).Take(share)];
     }
 
     private static SiloAddress GetAddress(SiloReport report) => SiloAddress.FromParsableString(report.Summary.Silo);

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// </para>
 /// </remarks>
 internal sealed class PartitionedRunner(
-    ScenarioPlan plan, PlanReference reference, long[] cells, string key, SplitServices services)
+    ScenarioPlan plan, PlanReference reference, long[] cells, string key, PartitionServices services)
 {
     /// <summary>
     /// Maximum number of consecutive restarts of one block after lost partitions. A further loss counts as a failure of

@@ -44,13 +44,18 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
         }
 
         var request = CaseRequest.FromJson(reference.Case);
-        return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request));
+        return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request, sweep.BlockPaths));
     }
 
     /// <summary>Returns true if the instances of the campaign's scenario are divided among silos.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<bool> IsPartitionedAsync(string campaign, string contentHash) =>
         (await FindAsync(campaign, contentHash)).Submission.IsPartitioned;
+
+    /// <summary>Returns true if the submitter has asked for the stress map that a local run would compute.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
+    internal async Task<bool> WantsMapAsync(CampaignRecord campaign) =>
+        (await FindAsync(campaign.Id, campaign.ContentHash)).Submission is { WantsMap: true, FollowUp: null };
 
     /// <summary>Creates the assessor, which derives the verdict of a campaign from its results.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>

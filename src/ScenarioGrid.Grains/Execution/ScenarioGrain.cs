@@ -1,9 +1,9 @@
 using Orleans.GrainDirectory;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 
 namespace ScenarioGrid.Grains.Execution;
@@ -13,7 +13,8 @@ namespace ScenarioGrid.Grains.Execution;
 [GrainDirectory(SiloDirectory.Name)]
 [GrainType("scenario")]
 internal sealed class ScenarioGrain(
-    PlanCache plans, SplitServices services, IPathValueCache? pathValues = null) : Grain, IScenarioGrain, IDisposable
+    PlanCache plans, ComputePool compute, DivisionPolicy division, PartitionServices services,
+    IPathValueCache? pathValues = null) : Grain, IScenarioGrain
 {
     private Assignment? _assignment;
     private PlanReference? _reference;
@@ -23,10 +24,8 @@ internal sealed class ScenarioGrain(
     private Instance[]? _instances;
 
     private CellRunner? _runner;
-    private SplitRun? _run;
+    private PathCollector? _paths;
     private PartitionedRunner? _partitioned;
-    private int _reportedCells;
-    private long _reportedPathTicks;
 
     public async Task Begin(PlanReference reference, Assignment assignment)
     {
@@ -68,17 +67,51 @@ internal sealed class ScenarioGrain(
             return await _partitioned.AdvanceAsync(CellRunner.GetTimeSliceSize(_plan), cancellation);
         }
 
+        var runner = _runner ??= CreateRunner(assignment);
+        var before = runner.PathTicks;
+        var seconds = await RunTimeSliceAsync(runner);
+        var pathTicks = runner.PathTicks - before;
+        if (assignment.MayBeDivided && before == 0 && !runner.IsDone && division.IsExpensive(_plan, seconds, pathTicks))
+        {
+            _assignment = null;
+            DropRunner();
+            return new WorkReport([], pathTicks) { IsHandedBack = true };
+        }
+
+        var results = runner.TakeResults();
+        return new WorkReport([.. results.Select(result => result.ToBytes())], pathTicks)
+        {
+            UnfinishedPathTicks = runner.PathTicks - runner.FinishedPathTicks,
+            SweptPaths = _paths is null ? null : results.ToDictionary(result => result.Cell, _paths.Take),
+        };
+    }
+
+    private CellRunner CreateRunner(Assignment assignment)
+    {
         _instances ??= ScenarioFactory.CreateInstances(_plan);
-        _run ??= new SplitRun(services, _reference!, _plan);
-        var pathCache = _reference!.Case is null ? pathValues : null;
-        var runner = _runner ??= new CellRunner(_plan, _instances, assignment.Cells, pathCache)
+
+        // A local run keeps the paths in its folder.
+        _paths = assignment.KeepsPaths && pathValues is null ? new PathCollector() : null;
+        var pathCache = _reference!.Case is null ? pathValues ?? _paths : null;
+        return new CellRunner(_plan, _instances, assignment.Cells, pathCache)
         {
             Recordings = assignment.IsVerification ? null : RecordingStore.Shared,
-            Splitter = _run.Splitter,
         };
+    }
+
+    /// <summary>Runs one time slice on a compute thread, and returns its duration in seconds.</summary>
+    private async Task<double> RunTimeSliceAsync(CellRunner runner)
+    {
+        var duration = TimeSpan.Zero;
         try
         {
-            await _run.RunTimeSliceAsync(runner);
+            await compute.RunAsync(() =>
+            {
+                var start = services.Time.GetTimestamp();
+                runner.RunTimeSlice(services.Time);
+                duration = services.Time.GetElapsedTime(start);
+            });
+            return duration.TotalSeconds;
         }
         catch (TimeoutException e)
         {
@@ -89,33 +122,11 @@ internal sealed class ScenarioGrain(
             _instances = null;
             throw new GridException(GridErrorCode.Stuck, e.Message, runner.Cell);
         }
-        catch (GridException e) when (e.Code == GridErrorCode.ResultsDiffer)
-        {
-            // Another attempt might run on the faulty silo alone, so the remaining cells end with the error.
-            var errors = assignment.Cells.Skip(_reportedCells).Select(cell => new CellResult(cell, [], e.Message));
-            return new WorkReport([.. errors.Select(error => error.ToBytes())], PathTicks: 0);
-        }
-
-        var results = runner.TakeResults().Select(r => r.ToBytes()).ToArray();
-        _reportedCells += results.Length;
-
-        // Spare workers also add path-ticks between time slices.
-        var pathTicks = runner.PathTicks - _reportedPathTicks;
-        _reportedPathTicks += pathTicks;
-        return new WorkReport(results, pathTicks)
-        {
-            UnfinishedPathTicks = _reportedPathTicks - runner.FinishedPathTicks,
-        };
     }
-
-    public void Dispose() => DropRunner();
 
     private void DropRunner()
     {
-        _run?.Dispose();
-        _run = null;
         _runner = null;
-        _reportedCells = 0;
-        _reportedPathTicks = 0;
+        _paths = null;
     }
 }

@@ -57,7 +57,6 @@ internal sealed class CampaignService(
             }
 
             var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
-            size = submission.IsPartitioned ? size with { MaxHelpers = 0 } : size;
             var layout = ResultLayout.ComputeHash(plan.Campaign);
 
             // The rounds of a search show no preliminary result.
@@ -65,7 +64,10 @@ internal sealed class CampaignService(
             response = await StoreAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
                 contentHash, layout, firstCells, caller.IsMonitor));
-            plans.Add(response.Campaign, contentHash, submission, plan);
+            if (response.IsNew)
+            {
+                plans.Add(response.Campaign, contentHash, submission, plan);
+            }
 
             // From here on, a store that loses the campaign is reported as having lost data.
             await monitor.TryCheckAsync();
@@ -115,11 +117,10 @@ internal sealed class CampaignService(
         return submission with { Id = submission.Id is null ? null : CampaignIds.ToVisibleId(id, caller) };
     }
 
-    public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)
-    {
-        var record = await GetRecordAsync(campaign, caller);
-        return (await GuardAsync(() => store.ReadAsync(StoreKeys.Decision(record.Id))))[0].Value ?? [];
-    }
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        ReadAsync(campaign, caller, StoreKeys.Decision);
+
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) => ReadAsync(campaign, caller, StoreKeys.Map);
 
     public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
     {
@@ -317,6 +318,13 @@ internal sealed class CampaignService(
     /// Returns a campaign or throws. A campaign that is being removed counts as unknown, except when the removal is
     /// repeated.
     /// </summary>
+    /// <summary>Returns a record of a campaign, or no bytes if it does not exist.</summary>
+    private async Task<byte[]> ReadAsync(string campaign, Caller caller, Func<string, string> getKey)
+    {
+        var record = await GetRecordAsync(campaign, caller);
+        return (await GuardAsync(() => store.ReadAsync(getKey(record.Id))))[0].Value ?? [];
+    }
+
     private async Task<CampaignRecord> GetRecordAsync(string campaign, Caller caller, bool includeRemoving = false)
     {
         CheckStore();

@@ -32,6 +32,9 @@ internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICa
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         service.GetDecisionAsync(campaign, caller);
 
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
+        service.GetMapAsync(campaign, caller);
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         service.GetLogAsync(campaign, from, caller);
 

@@ -5,6 +5,7 @@ using Orleans.Runtime.GrainDirectory;
 using Orleans.Runtime.Hosting;
 using Orleans.Storage;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
@@ -52,6 +53,7 @@ public static class GridHosting
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton<IJobStore, MemoryStore>();
         services.TryAddSingleton(new AdmissionLimits(int.MaxValue, long.MaxValue));
+        services.TryAddSingleton(DivisionPolicy.Default);
         services.AddSingleton(catalog);
         services.AddSingleton<PlanCache>();
         services.AddSingleton<IClusterRuntime, OrleansRuntime>();
@@ -61,8 +63,7 @@ public static class GridHosting
         services.AddSingleton<CampaignRepository>();
         services.AddSingleton<ClusterView>();
         services.AddSingleton<PartitionPlacement>();
-        services.AddSingleton<SpareWorkers>();
-        services.AddSingleton<SplitServices>();
+        services.AddSingleton<PartitionServices>();
         services.AddSingleton<DecisionMemoryBudget>();
         services.AddSingleton<SpaceReclaimer>();
         services.AddSingleton<IDecisionService, DecisionService>();

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging.Abstractions;
 using ScenarioGrid.Grains.Contracts;
-using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Liveness;
 
 namespace ScenarioGrid.Grains.Hosting;
@@ -8,10 +7,8 @@ namespace ScenarioGrid.Grains.Hosting;
 /// <inheritdoc cref="ISiloReportService"/>
 /// <remarks>It has no log, because the base class only logs ranges of keys, which this service ignores.</remarks>
 [GrainType("silo-report")]
-internal sealed class SiloReportService(
-    GrainId id, Orleans.Runtime.Silo host, LocalSilo silo, StoreMonitor store, ComputePool compute)
+internal sealed class SiloReportService(GrainId id, Orleans.Runtime.Silo host, LocalSilo silo, StoreMonitor store)
     : GrainService(id, host, NullLoggerFactory.Instance), ISiloReportService
 {
-    public Task<SiloReport> GetReport() => Task.FromResult(
-        new SiloReport(silo.Summarise(store.NowMs), Math.Min(silo.Workers, compute.SpareThreads), store.Uptime));
+    public Task<SiloReport> GetReport() => Task.FromResult(new SiloReport(silo.Summarise(store.NowMs), store.Uptime));
 }

@@ -144,6 +144,15 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>The number of copies of all paths' values that cases return so that they can be pooled.</summary>
     private const int PooledSamples = 32;
 
+    /// <summary>The memory for the values of paths. Further ranges are lost with their coordinator.</summary>
+    private const long MaxValueBytes = 64 << 20;
+
+    /// <summary>The number of cells above which repeating the paths of a few costs less than keeping all.</summary>
+    private const int MaxCellsWithPaths = 256;
+
+    /// <summary>The assumed number of cases with all measures that are divided.</summary>
+    private const int DividedCases = 32;
+
     /// <summary>The memory for one path of the report's time series: two cells, nine measures and 145 times.</summary>
     private const long SeriesBytes = 2 * 9 * 145 * sizeof(double);
 
@@ -153,8 +162,11 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>Number of stress cases. Each has as many path-ticks as the base case.</summary>
     public int StressCases { get; init; }
 
-    /// <summary>Number of further workers that can take blocks of the cell.</summary>
-    public int MaxHelpers { get; init; }
+    /// <summary>Memory that the store may use for the values of paths: of ranges and of the sweep, in bytes.</summary>
+    public long ValueBytes { get; init; }
+
+    /// <summary>True if the store keeps the values of the sweep's paths for the decision.</summary>
+    public bool KeepsPaths { get; init; }
 
     /// <summary>Estimates the resources of a campaign's cells.</summary>
     /// <param name="plan">The campaign.</param>
@@ -174,16 +186,20 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
         var decisionBytes = ReservedCases * caseBytes + fullCases * estimateBytes + PooledSamples * pathBytes
             + DiagnosticReruns.GetPathCount(campaign) * SeriesBytes;
         var pathTicks = (long)campaign.Paths * campaign.Ticks;
+        var caseValueBytes = (long)campaign.Paths * campaign.Measures.Count * sizeof(double);
+        var sweptValueBytes = Math.Min(plan.Cells.Count, MaxCellsWithPaths) * caseValueBytes;
+        var pathsFit = plan.Cells.Count <= MaxCellsWithPaths && 2 * sweptValueBytes <= MaxValueBytes;
         return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan))
         {
             DecisionBytes = hasCases && criteria > 0 ? decisionBytes : 0,
             StressCases = campaign.StressCases.All.Count,
-            MaxHelpers = (campaign.Paths - 1) / plan.BlockPaths,
+            ValueBytes = Math.Min(MaxValueBytes, 2 * sweptValueBytes + DividedCases * caseValueBytes),
+            KeepsPaths = hasCases && criteria > 0 && pathsFit,
         };
     }
 
     /// <summary>Returns the memory that the store needs for a number of cells and the decision, in bytes.</summary>
-    public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes;
+    public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes + ValueBytes;
 }
 
 /// <summary>The limits on the workload that the grid accepts.</summary>

@@ -50,7 +50,7 @@ public sealed partial class CampaignRepository
         string[] otherKeys =
         [
             StoreKeys.Submission(id), StoreKeys.Counters(id),
-            StoreKeys.Log(id), StoreKeys.Conflicts(id), StoreKeys.Decision(id),
+            StoreKeys.Log(id), StoreKeys.Conflicts(id), StoreKeys.Decision(id), StoreKeys.Map(id),
         ];
         await DeleteAsync(record, StoreKeys.Campaign(id),
             [new StoreEffect.Exclude(StoreKeys.Campaigns, id), new StoreEffect.Exclude(StoreKeys.Active, id),

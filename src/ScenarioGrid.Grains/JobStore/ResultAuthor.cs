@@ -2,7 +2,7 @@ namespace ScenarioGrid.Grains.JobStore;
 
 /// <summary>The name under which a shard records the silos that computed a result.</summary>
 /// <remarks>
-/// The author is normally one silo. If other silos hosted partitions of the cell without verification, the author is
+/// The author is normally one silo. If other silos computed partitions or ranges without verification, the author is
 /// joint and names all of them.
 /// </remarks>
 internal static class ResultAuthor
@@ -11,9 +11,9 @@ internal static class ResultAuthor
 
     /// <summary>Returns the author of a result.</summary>
     /// <param name="silo">The silo that held the task.</param>
-    /// <param name="partitionHosts">The other silos that hosted unverified partitions.</param>
-    public static string Create(string silo, IEnumerable<string> partitionHosts) =>
-        string.Join(Separator, partitionHosts.Order(StringComparer.Ordinal).Prepend(silo));
+    /// <param name="contributors">The other silos that computed unverified parts.</param>
+    public static string Create(string silo, IEnumerable<string> contributors) =>
+        string.Join(Separator, contributors.Order(StringComparer.Ordinal).Prepend(silo));
 
     /// <summary>Returns true if an author consists of several silos.</summary>
     public static bool IsJoint(string author) => author.Contains(Separator, StringComparison.Ordinal);

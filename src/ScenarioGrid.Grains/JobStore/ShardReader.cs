@@ -1,6 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -43,20 +45,38 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
         return results;
     }
 
+    /// <summary>Reads the values behind the stored result of a cell. Returns none unless they are intact.</summary>
+    /// <exception cref="StoreException">The store is unavailable.</exception>
+    public async Task<IReadOnlyList<StressCasePaths>> ReadPathsAsync(long cell)
+    {
+        var stored = campaign.Size.KeepsPaths ? await store.ReadAsync(StoreKeys.Paths(campaign.Id, cell)) : [];
+        if (stored is not [{ Value: { } bytes }])
+        {
+            return [];
+        }
+
+        var record = (await ReadRecordsAsync(cell / Shard.Capacity))[0];
+        return SweptPathFormat.Read(bytes, record.GetHash(ShardRecord.GetIndex(cell)));
+    }
+
     /// <summary>Returns the keys of the campaign's stored cases.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<long[]> ListCasesAsync() => Array.ConvertAll(
         await store.GetMembersAsync(StoreKeys.Cases(campaign.Id)),
         member => long.Parse(member, CultureInfo.InvariantCulture));
 
-    /// <summary>Returns the effects that delete the campaign's stored cases.</summary>
+    /// <summary>Returns the effects that delete the campaign's stored cases, their division and the swept paths.
+    /// </summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<StoreEffect[]> PrepareDeletionOfCasesAsync()
     {
         var id = campaign.Id;
         var keys = (await ListCasesAsync())
             .SelectMany(shard => new[] { StoreKeys.Shard(id, shard), StoreKeys.Results(id, shard) });
-        return [.. keys.Append(StoreKeys.Cases(id)).Select(key => new StoreEffect.Delete(key))];
+        var paths = Enumerable.Range(0, campaign.Size.KeepsPaths ? (int)campaign.Cells : 0)
+            .Select(cell => StoreKeys.Paths(id, cell));
+        string[] all = [.. keys, .. paths, StoreKeys.Cases(id), StoreKeys.Division(id)];
+        return [.. all.Select(key => new StoreEffect.Delete(key))];
     }
 
     private int CountTasks(long shard) => shard < 0 ? 1 : Shard.CountCells((int)shard, campaign.Cells);

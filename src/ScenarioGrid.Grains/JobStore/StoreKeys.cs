@@ -59,6 +59,15 @@ public static class StoreKeys
     /// <summary>The evidence for the decision of a completed campaign.</summary>
     public static string Decision(string id) => $"c/{id}/decision";
 
+    /// <summary>The stress map of a completed campaign.</summary>
+    public static string Map(string id) => $"c/{id}/map";
+
+    /// <summary>List of the divided cells, and of the size of the ranges into which each case was divided.</summary>
+    public static string Division(string id) => $"c/{id}/division";
+
+    /// <summary>The values of a cell's paths, until the decision is made.</summary>
+    public static string Paths(string id, long cell) => $"c/{id}/p/" + cell.ToString(CultureInfo.InvariantCulture);
+
     public static string Counters(string id) => $"c/{id}/counters";
 
     /// <summary>The record that fences the coordinators of a campaign.</summary>

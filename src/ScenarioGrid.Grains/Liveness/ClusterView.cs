@@ -56,7 +56,7 @@ internal sealed class ClusterView(IClusterRuntime runtime, TimeProvider time)
                 summary = earlier with { State = SiloSummary.Unresponsive, ReportAgeMs = ageMs };
             }
 
-            return new SiloReport(summary, SpareThreads: 0, StoreUptime: TimeSpan.Zero);
+            return new SiloReport(summary, StoreUptime: TimeSpan.Zero);
         }
     }
 }

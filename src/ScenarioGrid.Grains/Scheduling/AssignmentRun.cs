@@ -84,12 +84,22 @@ internal sealed class AssignmentRun(
         while (!IsDone)
         {
             var report = await scenario.Advance(stop);
+            if (report.IsHandedBack)
+            {
+                outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, Cell, [])
+                {
+                    IsHandedBack = true,
+                    Seconds = services.Time.GetElapsedTime(start).TotalSeconds,
+                    PathTicks = report.PathTicks,
+                });
+                return;
+            }
+
             AddOutcomes(report);
             services.Silo.ReportProgress(_number, Activity, report.Results.Length, report.PathTicks);
             var endsAfterCell = services.Silo.IsDraining || services.Time.GetElapsedTime(start) > MaxDuration;
             if (!IsDone && (IsWithdrawn || (endsAfterCell && report.Results.Length > 0)))
             {
-                // Spare workers must not continue the abandoned cell.
                 await scenario.End();
                 return;
             }
@@ -110,11 +120,13 @@ internal sealed class AssignmentRun(
         GridMeter.TaskSeconds.Record(seconds);
         foreach (var result in report.Results)
         {
-            outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, Cell, result)
+            var paths = report.SweptPaths?.GetValueOrDefault(Cell) ?? [];
+            outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, Cell, [.. result, .. paths])
             {
+                PathBytes = paths.Length,
                 Seconds = seconds,
                 PathTicks = UnreportedPathTicks - report.UnfinishedPathTicks,
-                PartitionHosts = report.PartitionHosts?.GetValueOrDefault(Cell),
+                Contributors = report.PartitionHosts?.GetValueOrDefault(Cell),
             });
             UnreportedPathTicks = report.UnfinishedPathTicks;
             _finished++;

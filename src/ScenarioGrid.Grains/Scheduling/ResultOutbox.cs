@@ -103,7 +103,7 @@ internal sealed class ResultOutbox(string key, WorkerServices services, Cancella
             }
 
             await services.Runtime.CallCoordinator(key, grain => grain.Report(silo, message));
-            GridMeter.Tasks.Add(message.Count(outcome => outcome.Failure is null));
+            GridMeter.Tasks.Add(message.Count(outcome => outcome is { Failure: null, IsHandedBack: false }));
             return true;
         }
         catch (Exception e)

@@ -77,8 +77,9 @@ public sealed class MapPanel
     {
         get
         {
-            var deciding = _map.Squares.Where(square => square.Length > 0 && IsDecidedByOther(square))
-                .Select(square => _campaign.Limits[FindMark(square).Limit].Measure);
+            var deciding = Enumerable.Range(0, _map.Squares.Length)
+                .Where(index => _map.Squares[index].Length > 0 && IsDecidedByOther(index))
+                .Select(index => _campaign.Limits[FindMark(index).Limit].Measure);
             var others = deciding.Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
             var other = others.Count > 0 ? $", {OtherLimit} the limit on {Prose.List(others)}" : "";
             return $"[ ] your scenario, ? too close to call, {Over} breach{other}. "
@@ -95,9 +96,9 @@ public sealed class MapPanel
     private int TestedRow => _map.Rows?.Tested ?? 0;
 
     /// <summary>Returns the limit that decides the mark of a square that has estimates.</summary>
-    private LimitResult FindMark(Estimate[] square)
+    private LimitResult FindMark(int square)
     {
-        var results = LimitResult.Evaluate(_campaign, square).ExceptBy(_breachedExact, result => result.Limit);
+        var results = _map.Evaluate(_campaign, square).ExceptBy(_breachedExact, result => result.Limit);
         return LimitResult.FindTightest(_campaign, results)!;
     }
 
@@ -109,13 +110,14 @@ public sealed class MapPanel
 
     private MemoValue CreateSquare(int row, int column)
     {
-        var square = _map.At(row, column);
+        var index = row * Columns.Count + column;
+        var square = _map.Squares[index];
         if (square.Length == 0)
         {
             return new MemoValue("error", Verdict.Undecided);
         }
 
-        var verdict = FindMark(square).Verdict;
+        var verdict = FindMark(index).Verdict;
         var mark = verdict switch
         {
             Verdict.Pass => "",
@@ -124,12 +126,12 @@ public sealed class MapPanel
         };
         var figure = _limit.FormatSampled(square[_map.Limit]);
         var text = Figures.Compact(figure) + mark;
-        text += IsDecidedByOther(square) ? OtherLimit : "";
+        text += IsDecidedByOther(index) ? OtherLimit : "";
         Verdict? colour = _breachedExact.Length == 0 ? verdict : null;
         var isTested = row == TestedRow && column == _map.Columns.Tested;
         return new MemoValue(isTested ? $"[{text}]" : text, colour) { IsTested = isTested };
     }
 
-    private bool IsDecidedByOther(Estimate[] square) =>
-        _limit.Limit!.Evaluate(square[_map.Limit]).Verdict != FindMark(square).Verdict;
+    private bool IsDecidedByOther(int square) =>
+        _map.Evaluate(_campaign, square)[_map.Limit].Verdict != FindMark(square).Verdict;
 }

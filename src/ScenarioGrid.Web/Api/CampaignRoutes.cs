@@ -82,12 +82,14 @@ internal static class CampaignRoutes
 
     private static async Task<IResult> SubmitAsync(
         HttpContext http, ICampaignService service, AuditLog audit, int blockPaths = ScenarioPlan.DefaultBlockPaths,
-        string priority = "normal", string? id = null, bool partitioned = false, string? followUp = null)
+        string priority = "normal", string? id = null, bool partitioned = false, string? followUp = null,
+        bool map = false)
     {
         var body = await ReadBodyAsync(http);
         var submission = new CampaignSubmission(Decode(body), blockPaths, partitioned, ParsePriority(priority), id)
         {
             FollowUp = followUp,
+            WantsMap = map,
         };
         var submitted = service.SubmitAsync(await ResolveAsync(http, service, submission), http.Caller());
         await audit.LogSubmissionAsync(http, body, submitted);

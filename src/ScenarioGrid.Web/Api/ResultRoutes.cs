@@ -20,6 +20,16 @@ internal static class ResultRoutes
             .Produces<byte[]>(200, MediaTypeNames.Application.Octet).ProducesErrors(404).WithTags("results")
             .WithName("campaignDecision")
             .WithSummary("Returns the simulations after the sweep in a binary format, or no bytes if there are none.");
+        app.MapGet($"{CampaignRoutes.Path}/{{id}}/map", GetMapAsync).RequireAuthorization(Callers.Viewer)
+            .Produces<byte[]>(200, MediaTypeNames.Application.Octet).ProducesErrors(404).WithTags("results")
+            .WithName("campaignMap")
+            .WithSummary("Returns the stress map in a binary format, or no bytes if none was computed.");
+    }
+
+    private static async Task<IResult> GetMapAsync(string id, HttpContext http, ICampaignService service)
+    {
+        var map = await service.GetMapAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
+        return TypedResults.Bytes(map, MediaTypeNames.Application.Octet);
     }
 
     private static async Task<IResult> GetDecisionAsync(string id, HttpContext http, ICampaignService service)

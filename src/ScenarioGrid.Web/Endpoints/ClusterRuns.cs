@@ -65,7 +65,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     public Task<SubmitResponse> StartAsync(string text, Caller caller, TableSet? tables = null) =>
         new CampaignClient(service, caller)
-            .SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths), tables);
+            .SubmitAsync(new CampaignSubmission(text, ScenarioPlan.DefaultBlockPaths) { WantsMap = true }, tables);
 
     public async Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {

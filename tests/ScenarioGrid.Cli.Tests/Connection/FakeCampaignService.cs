@@ -79,6 +79,8 @@ internal sealed class FakeCampaignService : ICampaignService
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         Task.FromResult(OnGetDecision(Campaigns[campaign]));
 
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) => Task.FromResult<byte[]>([]);
+
     /// <summary>Returns the evidence that a cluster would have for a campaign with one shard.</summary>
     private static byte[] GatherEvidence(FakeCampaign completed)
     {

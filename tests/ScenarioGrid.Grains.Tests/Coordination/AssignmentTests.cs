@@ -42,20 +42,79 @@ public sealed class AssignmentTests
         Assert.Empty(await coordinator.Take("bob", free: 3, held: takeover));
     }
 
-    [Theory]
-    [InlineData(0, new long[] { 9_000, 7, 0, 1 })]
-    [InlineData(1, new long[] { 9_000, 7 })]
-    public async Task The_first_cells_lead_and_keep_the_workers_that_can_help_them(int helpers, long[] expected)
+    [Fact]
+    public async Task The_first_cells_lead()
     {
-        var coordinator = await Start(cells: 10_000, firstCells: [9_000, 7], helpers: helpers);
+        var coordinator = await Start(cells: 10_000, firstCells: [9_000, 7]);
 
         var first = await coordinator.Take("ann", free: 4);
 
-        Assert.Equal(expected, first.SelectMany(assignment => assignment.Cells));
-        Assert.Empty(await coordinator.Take("ann", free: 2, held: first));
-        Assert.Equal(4, (await coordinator.Take("bob", free: 4)).Length);
-        await coordinator.Finish("ann", first);
-        Assert.Equal(4, (await coordinator.Take("ann", free: 4)).Length);
+        Assert.Equal([9_000, 7, 0, 1], first.SelectMany(assignment => assignment.Cells));
+    }
+
+    [Theory]
+    [InlineData(11, true), InlineData(12, false)]
+    public async Task Cells_may_be_divided_if_three_members_with_four_workers_outnumber_them(int cells, bool expected)
+    {
+        var coordinator = await Start(cells);
+
+        Assert.Equal(expected, Assert.Single(await coordinator.Take("ann")).MayBeDivided);
+    }
+
+    [Fact]
+    public async Task The_replica_of_a_case_delays_neither_its_result_nor_the_next_batch()
+    {
+        var coordinator = await Start(cells: 1, verifiedShare: 1);
+        await coordinator.Finish("ann", await coordinator.Take("ann"));
+        Assert.True(coordinator.Ledger is { HasAllCells: true, IsComplete: false });
+        await coordinator.Finish("bob", await coordinator.Take("bob"));
+        CaseTask[] tasks = [new("first", Paths: 16, Step: "test"), new("second", Paths: 16, Step: "test")];
+        coordinator.Cases.Enqueue(tasks[..1]);
+        await coordinator.Cases.OpenAsync();
+        var original = Assert.Single(await coordinator.Take("ann"));
+
+        var outcome = SteppedCoordinator.Outcome(0, assignment: original.Id) with { Shard = tasks[0].Key };
+        await coordinator.Report("ann", outcome);
+        coordinator.Cases.Deliver();
+        coordinator.Cases.Enqueue(tasks[1..]);
+        await coordinator.Cases.OpenAsync();
+
+        Assert.True(tasks[0].Result.Task.IsCompletedSuccessfully);
+        var next = await coordinator.Take("bob", free: 2);
+        Assert.Equal([("second", false), ("first", true)], next.Select(task => (task.Case, task.IsVerification)));
+    }
+
+    [Fact]
+    public async Task An_abandoned_case_is_not_assigned()
+    {
+        var coordinator = await Start(cells: 1);
+        await coordinator.Finish("ann", await coordinator.Take("ann"));
+        coordinator.Cases.Enqueue([new CaseTask("case", Paths: 16, Step: "test") { Abandoned = new(canceled: true) }]);
+
+        await coordinator.Cases.OpenAsync();
+        coordinator.Cases.Deliver();
+
+        Assert.Empty(await coordinator.Take("ann"));
+        Assert.True(coordinator.Ledger.IsComplete);
+    }
+
+    [Fact]
+    public async Task A_new_coordinator_repeats_the_stored_division()
+    {
+        var first = await Start(cells: 2);
+        first.Ledger.Division.AddCell(1);
+        Assert.Equal(16, first.Cases.KeepDivision("divided", rangePaths: 16));
+        Assert.Equal(0, first.Cases.KeepDivision("whole", rangePaths: 0));
+        first.Ledger.Division.Flush();
+        await first.Write();
+
+        var second = await _grid.Coordinate(first.Writer.Campaign);
+        await second.Ledger.RestoreAsync();
+
+        Assert.Equal([1], second.Ledger.Division.Cells);
+        Assert.Equal(16, second.Cases.KeepDivision("divided", rangePaths: 64));
+        Assert.Equal(0, second.Cases.KeepDivision("whole", rangePaths: 64));
+        Assert.Equal(64, second.Cases.KeepDivision("new", rangePaths: 64));
     }
 
     [Fact]
@@ -81,25 +140,22 @@ public sealed class AssignmentTests
             await coordinator.Fail(silo, Assert.Single(await coordinator.Take(silo)));
         }
 
-        await coordinator.Lifecycle.AdvanceAsync();
+        coordinator.Cases.Deliver();
 
         Assert.Equal(TaskStatus.Faulted, result.Status);
     }
 
-    [Theory]
-    [InlineData("numeric-fault", TaskStatus.RanToCompletion)]
-    [InlineData(SplitRun.Disagreement + ": ann and bob computed different values", TaskStatus.Faulted)]
-    public async Task A_decision_continues_with_an_error_of_the_model_but_not_with_a_disputed_case(
-        string error, TaskStatus expected)
+    [Fact]
+    public async Task A_decision_continues_with_an_error_of_the_model()
     {
         var (coordinator, result) = await StartCase();
         var held = Assert.Single(await coordinator.Take("ann"));
-        var failed = new CellResult(held.Cells[0], [], error);
+        var failed = new CellResult(held.Cells[0], [], "numeric-fault");
         await coordinator.Report("ann", new TaskOutcome(held.Id, held.Shard, failed.Cell, failed.ToBytes()));
 
-        await coordinator.Lifecycle.AdvanceAsync();
+        coordinator.Cases.Deliver();
 
-        Assert.Equal(expected, result.Status);
+        Assert.Equal(TaskStatus.RanToCompletion, result.Status);
     }
 
     [Theory]
@@ -264,18 +320,18 @@ public sealed class AssignmentTests
         var coordinator = await Start(cells: 1);
         await coordinator.Finish("ann", await coordinator.Take("ann"));
         var task = new CaseTask("case", Paths: 16, Step: "test");
-        coordinator.Lifecycle.Enqueue([task]);
-        await coordinator.Lifecycle.OpenCasesAsync();
+        coordinator.Cases.Enqueue([task]);
+        await coordinator.Cases.OpenAsync();
         return (coordinator, task.Result.Task);
     }
 
     private async Task<SteppedCoordinator> Start(
-        long cells, double verifiedShare = 0, long workerBytes = 0, long[]? firstCells = null, int helpers = 0)
+        long cells, double verifiedShare = 0, long workerBytes = 0, long[]? firstCells = null)
     {
         _grid.Runtime.Members.AddRange(["ann", "bob", "cid"]);
         var campaign = await _grid.Accept(cells) with
         {
-            VerifiedShare = verifiedShare, Size = new CellSize { WorkerBytes = workerBytes, MaxHelpers = helpers },
+            VerifiedShare = verifiedShare, Size = new CellSize { WorkerBytes = workerBytes },
             FirstCells = firstCells,
         };
         await _grid.Campaigns.UpdateAsync("job", (_, _) => (campaign, []));

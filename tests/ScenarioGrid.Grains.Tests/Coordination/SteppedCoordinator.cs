@@ -16,7 +16,9 @@ internal sealed class SteppedCoordinator
         Writer = writer;
         Ledger = new ResultLedger(writer, services.Store, services.Log);
         Tracker = new AssignmentTracker(Ledger, writer, services);
-        Lifecycle = new CampaignLifecycle(Ledger, writer, services, new(services.Time), CancellationToken.None);
+        var wake = new WakeSignal(services.Time);
+        Cases = new CaseQueue(Ledger, wake);
+        Lifecycle = new CampaignLifecycle(Ledger, writer, Cases, services, wake, CancellationToken.None);
         _selector = new TaskSelector(Ledger, Tracker, writer.Campaign, services);
     }
 
@@ -25,6 +27,8 @@ internal sealed class SteppedCoordinator
     public ResultLedger Ledger { get; }
 
     public AssignmentTracker Tracker { get; }
+
+    public CaseQueue Cases { get; }
 
     public CampaignLifecycle Lifecycle { get; }
 

@@ -20,25 +20,6 @@ public sealed class ComputePoolTests
     }
 
     [Fact]
-    public async Task A_thread_is_spare_only_if_other_work_is_not_using_it_and_has_not_just_used_it()
-    {
-        using var release = new ManualResetEventSlim();
-        var time = new ManualTime();
-        using var pool = new ComputePool(threads: 2, Timeout, time);
-        var regular = pool.RunAsync(release.Wait);
-        var spare = pool.TryRunOnSpareThread(release.Wait)!;
-        Assert.True(pool.TryRunOnSpareThread(release.Wait) is null);
-
-        var later = pool.RunAsync(release.Wait);
-        release.Set();
-        await Task.WhenAll(regular, spare, later);
-        Assert.True(pool.TryRunOnSpareThread(release.Wait) is null);
-
-        time.Advance(TimeSpan.FromSeconds(1));
-        Assert.Equal(2, pool.SpareThreads);
-    }
-
-    [Fact]
     public async Task A_pool_is_stuck_once_it_has_abandoned_as_many_threads_as_its_size()
     {
         using var release = new ManualResetEventSlim();

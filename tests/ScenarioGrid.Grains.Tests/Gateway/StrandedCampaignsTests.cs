@@ -103,7 +103,7 @@ public sealed class StrandedCampaignsTests : IAsyncLifetime
     private static Task<SiloReport> ReportOldEngine(string silo)
     {
         var summary = new SiloSummary(silo, OldEngine, 0, 0, SiloSummary.Working, 0, 0, [], Host: "");
-        return Task.FromResult(new SiloReport(summary, SpareThreads: 0, StoreUptime: TimeSpan.Zero));
+        return Task.FromResult(new SiloReport(summary, StoreUptime: TimeSpan.Zero));
     }
 
     private T Get<T>()

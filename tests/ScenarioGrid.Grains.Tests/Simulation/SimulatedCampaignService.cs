@@ -32,6 +32,9 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         Call(service => service.GetDecisionAsync(campaign, caller));
 
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
+        Call(service => service.GetMapAsync(campaign, caller));
+
     public Task<LogPage> GetLogAsync(string campaign, long from, Caller caller) =>
         Call(service => service.GetLogAsync(campaign, from, caller));
 

@@ -1,6 +1,9 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
@@ -16,11 +19,33 @@ internal sealed class SimulatedDecision(Simulation simulation, PlanCache plans) 
         ? null
         : new SweepDecision((await plans.GetAsync(campaign.Id, campaign.ContentHash)).Campaign);
 
+    public async Task<TaskOutcome> JoinCellAsync(
+        CampaignRecord campaign, long cell, ICaseQueue cases, CancellationToken stop)
+    {
+        var seed = (await plans.GetAsync(campaign.Id, campaign.ContentHash)).Campaign.Seed;
+        var options = simulation.Options;
+        var authors = new HashSet<string>();
+        var isRight = await RunAsync(options.Cases + 1 + (int)cell * options.Ranges, options.Ranges, cases, authors);
+        var result = isRight ? SimulatedCells.GetResult(seed, cell, options) : new CellResult(cell, [], "wrong range");
+        return new TaskOutcome(0, cell / Shard.Capacity, cell, result.ToBytes()) { Contributors = [.. authors] };
+    }
+
     public async Task<DecisionEvidence> GatherEvidenceAsync(
-        SweepDecision decision, ICaseQueue cases, CancellationToken stop)
+        CampaignRecord campaign, SweepDecision decision, ICaseQueue cases, CancellationToken stop)
+    {
+        simulation.Store.Checker.RecordDecision(await RunAsync(first: 1, simulation.Options.Cases, cases, authors: []));
+        return DecisionEvidence.None;
+    }
+
+    public Task<byte[]?> DrawMapAsync(
+        CampaignRecord campaign, DecisionState state, ICaseQueue cases, CancellationToken stop) =>
+        Task.FromResult<byte[]?>(null);
+
+    /// <summary>Asks for numbered cases, and returns true if all their results are correct.</summary>
+    private static async Task<bool> RunAsync(int first, int count, ICaseQueue cases, HashSet<string> authors)
     {
         var isRight = true;
-        foreach (var round in Enumerable.Range(1, simulation.Options.Cases).Chunk(CasesPerRound))
+        foreach (var round in Enumerable.Range(first, count).Chunk(CasesPerRound))
         {
             var tasks = Array.ConvertAll(
                 round, n => new CaseTask(n.ToString(CultureInfo.InvariantCulture), Paths: 16, Step: "test"));
@@ -28,10 +53,10 @@ internal sealed class SimulatedDecision(Simulation simulation, PlanCache plans) 
             foreach (var (number, task) in round.Zip(tasks))
             {
                 isRight &= (await task.Result.Task).Estimates[0].Value == number;
+                authors.UnionWith(task.Author is { } author ? [author] : []);
             }
         }
 
-        simulation.Store.Checker.RecordDecision(isRight);
-        return DecisionEvidence.None;
+        return isRight;
     }
 }

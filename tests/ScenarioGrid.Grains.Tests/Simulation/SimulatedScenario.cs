@@ -35,6 +35,7 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
     private ScenarioPlan _plan = null!;
     private PlanReference _reference = null!;
     private double _secondsLeft;
+    private bool _handsBack;
 
     private SimulationOptions Options => simulation.Options;
 
@@ -53,6 +54,7 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
 
         _reference = reference;
         _secondsLeft = 0;
+        _handsBack = assignment.MayBeDivided && Options.Ranges > 0;
         _cells.Clear();
         foreach (var cell in assignment.Cells)
         {
@@ -63,6 +65,12 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
     public async Task<WorkReport> Advance(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
+        if (_handsBack)
+        {
+            await node.Delay(TimeSpan.FromSeconds(Options.SliceSeconds), cancellation);
+            return new WorkReport([], PathTicks: 1) { IsHandedBack = true };
+        }
+
         var loop = node.Loop;
         var results = new List<byte[]>();
         var finishedCells = new List<long>();

@@ -41,9 +41,10 @@ public sealed class SimulatedSilo
             name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog), Fence, time);
         var monitor = new StoreMonitor(store, Local, time, log.Create<StoreMonitor>());
         var cluster = new ClusterView(_runtime, time);
-        var audit = new CompletionAudit(store, _plans, new SimulatedDecision(simulation, _plans));
+        var decisions = new SimulatedDecision(simulation, _plans);
+        var audit = new CompletionAudit(store, _plans, decisions);
         _services = new CoordinatorServices(
-            store, campaigns, audit, Local, monitor, _runtime, time, log.Create<CampaignCoordinator>());
+            store, campaigns, audit, Local, monitor, _runtime, time, log.Create<CampaignCoordinator>(), decisions);
         _dispatcher = new Dispatcher(campaigns, _plans, new(Local, _runtime, time, log.Create<Dispatcher>()));
         _isolation = new StoreIsolationCheck(Local, monitor, cluster);
         Service = new CampaignService(
@@ -79,7 +80,7 @@ public sealed class SimulatedSilo
     public void NotifyDeath(Node other) => Node.Loop.Post(Node, () => _runtime.FailCallsTo(other));
 
     internal SiloReport GetReport() =>
-        new(Local.Summarise(_services.Monitor.NowMs), SpareThreads: 0, _services.Monitor.Uptime);
+        new(Local.Summarise(_services.Monitor.NowMs), _services.Monitor.Uptime);
 
     internal IScenarioGrain CreateScenario() => new SimulatedScenario(_simulation, Node, _plans);
 

@@ -52,6 +52,28 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(violations.Count == 0, string.Join('\n', violations));
     }
 
+    [Fact]
+    [Trait("Length", "Long")]
+    public void Divided_cells_end_with_exactly_one_correct_result_under_random_faults()
+    {
+        var ranges = 0;
+        for (var seed = 1; seed <= 20; seed++)
+        {
+            var simulation = new Simulation(seed, SimulationOptions.FromSeed(seed) with
+            {
+                Silos = 3, Slots = 2, MaxCells = 4, Ranges = 60, CellSeconds = 0.5, SliceSeconds = 0.2, MayFail = false,
+                Cases = 0,
+            });
+
+            var violation = simulation.Run();
+
+            Assert.True(violation is null, $"seed {seed}: {violation}");
+            ranges += simulation.Store.Checker.StoredCases.Count;
+        }
+
+        Assert.InRange(ranges, 20 * 60, int.MaxValue);
+    }
+
     private string? Replay(int seed)
     {
         var simulation = new Simulation(seed, SimulationOptions.FromSeed(seed), isTraced: true);

@@ -41,7 +41,7 @@ case_F28() {
 
 # The coordinator is killed during the decision, which continues from its stored cases.
 case_F29() {
-  local file=$work/decision.yaml healthy_hash healthy_cases survivor
+  local file=$work/decision.yaml healthy_hash healthy_cases healthy_work survivor
   sed -e 's/steps: [0-9]*}/steps: 2}/' -e 's/^paths: .*/paths: 256\nextraPaths: 1024/' "$work/reference.yaml" >"$file"
   printf 'limits:\n  - vaults.badDebt.mean < 100M USD\n' >>"$file"
   start_cluster 3
@@ -50,7 +50,7 @@ case_F29() {
   await_end
   stop_progress_monitor
   check_campaign 1 healthy any
-  healthy_hash=$hash healthy_cases=$(jq '.cases // 0' <<<"$counts")
+  healthy_hash=$hash healthy_cases=$(jq '.cases // 0' <<<"$counts") healthy_work=$(sum_path_ticks)
   [ "$healthy_cases" -ge 8 ] || abort "the decision has only $healthy_cases cases, which are too few to interrupt"
 
   submit 1 killed "$file"
@@ -59,20 +59,47 @@ case_F29() {
   await_coordinator
   kill_silo "$coordinator"
   survivor=$((coordinator % 3 + 1))
-  expect_max "cases at the kill" "$(api "$survivor" GET /api/v1/campaigns/killed | jq .counts.cases)" \
-    $((healthy_cases - 1))
+  expect_equal "state at the kill" "$(api "$survivor" GET /api/v1/campaigns/killed | jq -r .state)" auditing
   await_end
   stop_progress_monitor
   stall=$(case_stall_ms)
   expect_max "longest stall in s" "$(to_seconds "$stall")" "$stall_bound"
   check_campaign "$survivor" killed "$healthy_hash"
-  expect_equal "stored cases" "$(jq .cases <<<"$counts")" "$healthy_cases"
+  # The number of cases depends on their division, but their work does not.
+  expect_max "path-ticks" "$(sum_path_ticks)" $((healthy_work * 101 / 100))
   # Only a hedge may repeat a case, and it starts before that case is stored.
   expect_max "repeated cases" "$(jq '.repeatedCases // 0' <<<"$counts")" "$(jq '.hedges // 0' <<<"$counts")"
   download_evidence "$survivor" healthy
   download_evidence "$survivor" killed
   cmp -s "$work"/{healthy,killed}.evidence || record_failure "the evidence differs from that without the fault"
 }
+
+# The coordinator is killed while the only cell is divided. Results, evidence and map are those of one thread.
+case_F31() {
+  local file=tests/faults/divided.yaml alone=$work/runs/alone survivor part
+  SCENARIOGRID_MAP=1 dotnet "$cli_dll" run "$file" --workers 1 --id alone --runs "$work/runs" >"$work/alone.log" 2>&1 ||
+    abort "the single-process run did not pass: $(tail -n 2 "$work/alone.log")"
+  start_cluster 3
+  submit 1 divided "$file" '&map=true'
+  start_progress_monitor divided 2 3 1
+  wait_until 60 has_stored_cases 2 || abort "the cell was not divided"
+  await_coordinator
+  kill_silo "$coordinator"
+  survivor=$((coordinator % 3 + 1))
+  expect_equal "cells at the kill" "$(api "$survivor" GET /api/v1/campaigns/divided | jq .done)" 0
+  await_end
+  stop_progress_monitor
+  check_campaign "$survivor" divided "$(jq -r .resultHash "$alone/manifest.json")"
+  expect_max "path-ticks of the sweep" "$(jq '."pathTicks.sweep"' <<<"$counts")" $((32768 * 240))
+  expect_max "repeated ranges" "$(jq '.repeatedCases // 0' <<<"$counts")" "$(jq '.hedges // 0' <<<"$counts")"
+  # A file of a run starts with a checksum of 32 bytes.
+  for part in decision map; do
+    cmp -s <(api "$survivor" GET "/api/v1/campaigns/divided/$part") <(tail -c +33 "$alone/$part.bin") ||
+      record_failure "the $part differs from that of one thread"
+  done
+}
+
+sum_path_ticks() { jq '[to_entries[] | select(.key | startswith("pathTicks.")) | .value] | add' <<<"$counts"; }
 
 has_stored_cases() { [ "$(tail -n 1 "$work/progress" | cut -d' ' -f5)" -ge "$1" ]; }
 

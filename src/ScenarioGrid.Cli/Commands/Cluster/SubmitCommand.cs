@@ -54,8 +54,9 @@ internal static class SubmitCommand
             var address = ClusterOption.GetRequired(parsed.GetValue(cluster));
             var submission = new CampaignSubmission(campaign.Text, blockPaths, parsed.GetValue(partitioned),
                 Enum.Parse<Priority>(parsed.GetValue(priority)!, ignoreCase: true), parsed.GetValue(id));
+            var wantsMap = RunPipeline.WantsMap(new TerminalScreen(terminal, parsed.GetValue(output)!));
             var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
-            submission = submission with { Id = chosenId };
+            submission = submission with { Id = chosenId, WantsMap = wantsMap };
             await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
             var response = await PluginSubmission.SubmitAsync(link.Client, submission, campaign);
             CommonOptions.CheckCampaign(response.Campaign);

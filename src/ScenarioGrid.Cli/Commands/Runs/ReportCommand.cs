@@ -69,16 +69,12 @@ internal static class ReportCommand
         {
             MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = stop,
         };
-        var mapped = outcome with { Map = await RunPipeline.ComputeMapAsync(folder, outcome, options) };
+        var mapped = await RunPipeline.AddMapAsync(folder, outcome, options);
         terminal.HideProgress();
         if (mapped.Map is null)
         {
             terminal.WriteMessage($"{folder.Id} has no stress map; a map needs a complete and tested run, "
                 + "with a simulated limit that a stress affects within the horizon");
-        }
-        else
-        {
-            StoredMap.Save(folder, mapped);
         }
 
         return mapped;

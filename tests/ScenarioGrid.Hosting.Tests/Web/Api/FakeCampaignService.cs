@@ -79,6 +79,8 @@ public sealed class FakeCampaignService : ICampaignService
         return new([[1, 2, 3], [], [(byte)shard]], from + 3, true);
     }
 
+    public Task<byte[]> GetMapAsync(string campaign, Caller caller) => GetDecisionAsync(campaign, caller);
+
     public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)
     {
         await EnsureVisibleAsync(campaign, caller);

@@ -28,6 +28,7 @@ public sealed class RoleTableTests
         ("/api/v1/campaigns/mine/submission", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/results", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/decision", "GET", Role.Viewer, 200),
+        ("/api/v1/campaigns/mine/map", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/log", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/events", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/cancel", "POST", Role.Submitter, 200),
@@ -159,6 +160,7 @@ public sealed class RoleTableTests
     [InlineData("GET", "/campaign.yaml")]
     [InlineData("GET", "/results")]
     [InlineData("GET", "/decision")]
+    [InlineData("GET", "/map")]
     [InlineData("GET", "/log")]
     [InlineData("GET", "/events")]
     [InlineData("POST", "/cancel")]

@@ -43,7 +43,7 @@ public sealed class UnreadOutputTests
     {
         var plan = new ScenarioPlan(Exchange) { MeasuresOnlyCriteria = measuresOnlyCriteria };
         var instances = ScenarioFactory.CreateInstances(plan);
-        new BlockRange([], Paths, First: 0, End: 1).StartFirstBlock(plan, instances, last: null, recordings: null);
+        CaseBlocks.Start(plan, [], instances, blockIndex: 0, last: null).Share(recordings: null, isStressCase: false);
         bool IsRead(string name, string port) => instances.Single(i => i.Name == name).Port(port)[0].IsRead;
 
         Assert.Equal(!measuresOnlyCriteria, IsRead("exchange", "falseLiquidations"));

@@ -2,7 +2,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
-namespace ScenarioGrid.Grains.Tests.Splitting;
+namespace ScenarioGrid.Grains.Tests.Division;
 
 /// <summary>An inexpensive component whose paths all differ, and which can fail on chosen paths.</summary>
 [Component("test-walk", Family.Bonds)]
@@ -21,24 +21,12 @@ public sealed class RandomWalk(RandomWalk.Parameters p) : Component
         /// <summary>The lowest scale at which paths fail.</summary>
         [Bounds(0, 100)]
         public Quantity<Number> FailingScale { get; init; } = new(0);
-
-        /// <summary>The number of leading paths whose blocks wait a moment for <see cref="Gate"/>.</summary>
-        [Bounds(0, 1e6)]
-        public Quantity<Number> GatedPaths { get; init; } = new(0);
     }
-
-    /// <summary>The event that lets a cell's owner continue at full speed once other workers take part.</summary>
-    public static ManualResetEventSlim Gate { get; } = new(initialState: true);
 
     public Lane<Number> Value { get; } = Lane.Output<Number>(0, Aggregation.Final);
 
     public override void Step(in Tick tick)
     {
-        if (tick.IsFirst && tick.FirstPath < p.GatedPaths.Value)
-        {
-            Gate.Wait(TimeSpan.FromMilliseconds(200));
-        }
-
         if (tick.Index % 64 != 0)
         {
             return;

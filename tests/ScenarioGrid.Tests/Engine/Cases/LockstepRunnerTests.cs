@@ -1,8 +1,7 @@
-using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
-namespace ScenarioGrid.Tests.Analysis.Tactics;
+namespace ScenarioGrid.Tests.Engine.Cases;
 
 public sealed class LockstepRunnerTests
 {
@@ -18,7 +17,7 @@ public sealed class LockstepRunnerTests
     }
 
     [Fact]
-    public void A_failed_search_ends_the_others_and_its_error_reaches_the_caller()
+    public void A_failed_search_ends_the_later_ones_and_its_error_reaches_the_caller()
     {
         var ended = 0;
 
@@ -36,7 +35,32 @@ public sealed class LockstepRunnerTests
 
         Assert.Throws<FormatException>(() => LockstepRunner.RunAll([5, 1, 5], _runner, Search));
         Assert.Equal(3, ended);
-        Assert.Single(_runner.Batches);
+        Assert.Equal(["5 1 5", "5", "5", "5", "5"], _runner.Batches);
+    }
+
+    [Theory]
+    [InlineData(1, "3,3,3,2,2")]
+    [InlineData(8, "3 2 1 4,3 2,3")]
+    public void The_outcomes_up_to_the_last_one_do_not_depend_on_the_workers(int workers, string batches)
+    {
+        var runner = new EchoRunner { Workers = workers };
+
+        // The third search fails first, but a sequence would never have reached it.
+        long Search(int rounds, ICaseRunner own) =>
+            SumResults(rounds, own) is > 1 and var sum ? sum : throw new FormatException();
+
+        Assert.Equal([9, 4], LockstepRunner.RunUntil([3, 2, 1, 4], runner, Search, isLast: sum => sum == 4));
+        Assert.Equal(batches, string.Join(',', runner.Batches));
+    }
+
+    [Fact]
+    public void A_search_that_may_be_wasted_waits_unless_workers_would_idle()
+    {
+        var runner = new EchoRunner { Workers = 4 };
+
+        LockstepRunner.RunUntil([16, 24, 8], runner, (paths, own) => own.Run([new([], paths)]), isLast: _ => false);
+
+        Assert.Equal(["16 8", "24"], runner.Batches);
     }
 
     private static long SumResults(int rounds, ICaseRunner runner) =>
@@ -44,6 +68,8 @@ public sealed class LockstepRunnerTests
 
     private sealed class EchoRunner : ICaseRunner
     {
+        public int Workers { get; init; } = 1;
+
         public List<string> Batches { get; } = [];
 
         public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)

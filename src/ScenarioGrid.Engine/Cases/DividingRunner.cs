@@ -1,0 +1,90 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Engine.Cases;
+
+/// <summary>A runner whose workers would idle unless expensive cases were divided into ranges of paths.</summary>
+/// <remarks>A range is an ordinary request. The results do not depend on the division.</remarks>
+/// <param name="campaign">The campaign.</param>
+public abstract class DividingRunner(Campaign campaign) : ICaseRunner
+{
+    /// <summary>The choice of the cases to divide.</summary>
+    public DivisionPolicy Policy { get; init; } = DivisionPolicy.Default;
+
+    /// <summary>The measured speed of the tasks. Nothing is divided before the first measurement.</summary>
+    public WorkRate Rate { get; init; } = new();
+
+    /// <inheritdoc/>
+    public abstract int Workers { get; }
+
+    /// <summary>The campaign.</summary>
+    protected Campaign Campaign => campaign;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
+
+    /// <inheritdoc/>
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
+    {
+        var results = new CellResult[requests.Count];
+        void Complete(int position, CellResult result)
+        {
+            results[position] = result;
+            report(position, result);
+        }
+
+        DividedCase[] cases = [.. requests.Select(request => new DividedCase(campaign, request))];
+        var tasks = ListTasks(cases);
+        Simulate(tasks.ConvertAll(task => task.Request), (index, result) =>
+        {
+            var (position, range, _) = tasks[index];
+            if ((range is null ? result : cases[position].Add(range.Value, result)) is { } whole)
+            {
+                Complete(position, whole);
+            }
+        });
+
+        // The fault that is found first depends on the size of a block, so the whole case must name it.
+        var failed = Enumerable.Range(0, cases.Length).Where(position => cases[position].HasFailed).ToList();
+        Simulate(failed.ConvertAll(position => requests[position]), (index, result) => Complete(failed[index], result));
+        return results;
+    }
+
+    /// <inheritdoc/>
+    public virtual IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => [];
+
+    /// <inheritdoc/>
+    public virtual void BeginStep(string name)
+    {
+    }
+
+    /// <summary>Simulates each request as one task, and adds its duration to the <see cref="Rate"/>.</summary>
+    /// <param name="tasks">The requests. There may be none.</param>
+    /// <param name="report">Receives the position and the result of each once, on any thread, before the return.
+    /// </param>
+    protected abstract void Simulate(IReadOnlyList<CaseRequest> tasks, Action<int, CellResult> report);
+
+    /// <summary>Returns the range size to use for a case. A runner that stores tasks must repeat its first choice.
+    /// </summary>
+    protected virtual int KeepDivision(CaseRequest request, int rangePaths) => rangePaths;
+
+    private List<CaseTask> ListTasks(DividedCase[] cases)
+    {
+        var sizes = Array.ConvertAll(cases, divided => divided.Measure());
+        var chosen = Policy.ChooseRangePaths(sizes, Workers, Rate.SecondsPerPathTick);
+        var tasks = new List<CaseTask>();
+        foreach (var (position, divided) in cases.Index())
+        {
+            PathRange[] ranges = [.. sizes[position].Divide(KeepDivision(divided.Request, chosen[position]))];
+            tasks.AddRange(ranges.Length > 1
+                ? ranges.Select(range => new CaseTask(position, range, divided.CreateRequest(range)))
+                : [new CaseTask(position, Range: null, divided.Request)]);
+        }
+
+        return tasks;
+    }
+
+    /// <summary>A range of the case at a position of the batch, or the whole case if the range is null.</summary>
+    private sealed record CaseTask(int Position, PathRange? Range, CaseRequest Request);
+}

@@ -1,0 +1,125 @@
+using System.Numerics;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Numerics;
+
+namespace ScenarioGrid.Engine.Cases;
+
+/// <summary>The choice of the cells and cases that are divided among workers. It never affects a result.</summary>
+/// <remarks>
+/// Every range has its own set-up, and narrow blocks are less efficient. A batch is therefore divided only as far as
+/// that is expected to end it sooner. See docs/adr/0057-ranges-as-tasks.md.
+/// </remarks>
+/// <param name="MinSeconds">The duration below which a cell or a case stays whole.</param>
+public sealed record DivisionPolicy(double MinSeconds)
+{
+    /// <summary>The paths whose time every block needs in addition to that of its own (measured on lenders).</summary>
+    public const int OverheadPaths = 4;
+
+    private const int BlockPaths = ScenarioPlan.DefaultBlockPaths;
+
+    /// <summary>The set-up of a task as a share of <see cref="MinSeconds"/>. It is 15 to 30 ms.</summary>
+    private const double SetUpShare = 0.1;
+
+    /// <summary>The share of a batch's duration that a finer division must save (assumed).</summary>
+    private const double MinGain = 0.1;
+
+    /// <summary>The share of a cell beyond which too much work would be lost by dividing it (assumed).</summary>
+    private const double MaxLostShare = 1.0 / 3;
+
+    private const int MaxHalvings = 16;
+    private const int MaxTasksPerWorker = 4;
+
+    /// <summary>The policy that divides work of 0.3 s or more.</summary>
+    public static DivisionPolicy Default { get; } = new(MinSeconds: 0.3);
+
+    /// <summary>Returns true if a cell should start again as a <see cref="DividedCell"/>.</summary>
+    /// <param name="plan">The campaign's plan.</param>
+    /// <param name="seconds">The duration of the cell's first time slice.</param>
+    /// <param name="pathTicks">The work of that slice.</param>
+    public bool IsExpensive(ScenarioPlan plan, double seconds, long pathTicks)
+    {
+        var campaign = plan.Campaign;
+        var doneShare = pathTicks / ((1.0 + campaign.StressCases.All.Count) * campaign.Paths * campaign.Ticks);
+        var isDivisible = campaign.Paths > Vec.MaxWidth || campaign.StressCases.All.Count > 0;
+        return isDivisible && doneShare is > 0 and < MaxLostShare && seconds / doneShare > MinSeconds;
+    }
+
+    /// <summary>Returns the range size of each case of a batch, or <see cref="CaseSize.Whole"/>.</summary>
+    /// <param name="cases">The cases.</param>
+    /// <param name="workers">The number of workers that the batch can use.</param>
+    /// <param name="rate">The measured seconds per path-tick, or 0 if there is no measurement.</param>
+    internal int[] ChooseRangePaths(CaseSize[] cases, int workers, double rate)
+    {
+        var best = Array.ConvertAll(cases, size => size.DefaultRangePaths);
+        var longest = cases.Select(size => rate * size.Ticks * size.Paths.Count).DefaultIfEmpty().Max();
+        if (workers == 1 || longest <= MinSeconds)
+        {
+            return best;
+        }
+
+        var bestSeconds = EstimateSeconds(ListTasks(cases, best, rate), workers);
+        for (var halvings = 1; halvings <= MaxHalvings; halvings++)
+        {
+            var target = Math.ScaleB(longest, -halvings);
+            var finer = Array.ConvertAll(cases, size => GetRangePaths(size, rate, target, workers));
+            var tasks = ListTasks(cases, finer, rate);
+            var seconds = EstimateSeconds(tasks, workers);
+            if (seconds < (1 - MinGain) * bestSeconds)
+            {
+                best = finer;
+                bestSeconds = seconds;
+            }
+
+            if (target < MinSeconds || tasks.Count > cases.Length + MaxTasksPerWorker * workers)
+            {
+                break;
+            }
+        }
+
+        return best;
+    }
+
+    /// <summary>Returns the time until the last task ends, if each goes to the next free worker.</summary>
+    private static double EstimateSeconds(List<double> tasks, int workers)
+    {
+        var freeAt = new PriorityQueue<double, double>();
+        var end = 0.0;
+        foreach (var seconds in tasks)
+        {
+            var finish = seconds + (freeAt.Count < workers ? 0 : freeAt.Dequeue());
+            freeAt.Enqueue(finish, finish);
+            end = Math.Max(end, finish);
+        }
+
+        return end;
+    }
+
+    /// <summary>Returns the size of the ranges of a case that take about a target time.</summary>
+    private int GetRangePaths(CaseSize size, double rate, double target, int workers)
+    {
+        var seconds = rate * size.Ticks * size.Paths.Count;
+        if (!size.IsDivisible || seconds <= Math.Max(MinSeconds, target))
+        {
+            return size.DefaultRangePaths;
+        }
+
+        // Narrow blocks replay nothing that ordinary ones have recorded, which a second worker cannot make up for.
+        var paths = (int)Math.Ceiling(size.Paths.Count * (target / seconds));
+        var aligned = paths < BlockPaths && workers > 2
+            ? Math.Max(Vec.MaxWidth, (int)BitOperations.RoundUpToPowerOf2((uint)paths))
+            : (paths + BlockPaths - 1) / BlockPaths * BlockPaths;
+        return Math.Min(aligned, size.MaxRangePaths);
+    }
+
+    /// <summary>Returns the expected duration of each task of a division.</summary>
+    private List<double> ListTasks(CaseSize[] cases, int[] rangePaths, double rate)
+    {
+        double GetSeconds(CaseSize size, PathRange range)
+        {
+            var blocks = (range.Count + BlockPaths - 1) / BlockPaths;
+            return SetUpShare * MinSeconds + rate * size.Ticks * (range.Count + OverheadPaths * blocks);
+        }
+
+        return [.. cases.Zip(rangePaths).SelectMany(c => c.First.Divide(c.Second), (c, r) => GetSeconds(c.First, r))];
+    }
+}

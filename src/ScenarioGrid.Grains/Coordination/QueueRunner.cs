@@ -1,0 +1,91 @@
+using System.Collections.Concurrent;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.JobStore;
+
+namespace ScenarioGrid.Grains.Coordination;
+
+/// <summary>A runner whose tasks go to a coordinator's queue. It blocks its thread while it waits.</summary>
+internal sealed class QueueRunner : DividingRunner
+{
+    private readonly ConcurrentDictionary<string, bool> _authors = new();
+    private readonly ICaseQueue _queue;
+    private readonly ShardReader _stored;
+    private readonly CancellationToken _stop;
+
+    public QueueRunner(Campaign campaign, ICaseQueue queue, ShardReader stored, CancellationToken stop)
+        : base(campaign)
+    {
+        _queue = queue;
+        _stored = stored;
+        _stop = stop;
+        Rate = queue.Rate;
+    }
+
+    /// <summary>The share of the cluster's workers that the batches of this runner can expect.</summary>
+    public double Share { get; init; } = 1;
+
+    /// <summary>The silos that have supplied results which were not verified.</summary>
+    public string[] Authors => [.. _authors.Keys];
+
+    public override int Workers => (int)Math.Ceiling(Share * _queue.Workers);
+
+    public override void BeginStep(string name) => _queue.Step = name;
+
+    public override IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) =>
+        _stored.ReadPathsAsync(cell).WaitAsync(_stop).GetAwaiter().GetResult();
+
+    protected override int KeepDivision(CaseRequest request, int rangePaths) =>
+        _queue.KeepDivision(request.ToJson(), rangePaths);
+
+    protected override void Simulate(IReadOnlyList<CaseRequest> tasks, Action<int, CellResult> report)
+    {
+        if (tasks.Count > 0)
+        {
+            SimulateAsync(tasks, report).GetAwaiter().GetResult();
+        }
+    }
+
+    private async Task SimulateAsync(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
+    {
+        // A range that crashes silos has siblings that do, so the first failure abandons the batch.
+        using var abandon = CancellationTokenSource.CreateLinkedTokenSource(_stop);
+        async Task AwaitAsync(CaseTask task, int position)
+        {
+            try
+            {
+                var result = await task.Result.Task.WaitAsync(abandon.Token);
+                if (task.Author is { } author)
+                {
+                    _authors[author] = true;
+                }
+
+                report(position, result);
+            }
+            catch
+            {
+                await abandon.CancelAsync();
+                throw;
+            }
+        }
+
+        // Nothing keeps a task, and with it the values of its range, once it has been reported.
+        await Task.WhenAll(Enqueue(requests, abandon.Token).Select(AwaitAsync));
+    }
+
+    private CaseTask[] Enqueue(IReadOnlyList<CaseRequest> requests, CancellationToken abandoned)
+    {
+        CaseTask Create(CaseRequest request) =>
+            new(request.ToJson(), request.Paths - (request.ValuesFrom ?? 0), _queue.Step)
+            {
+                IsRange = request.ValuesFrom is not null,
+                Abandoned = abandoned,
+            };
+
+        CaseTask[] tasks = [.. requests.Select(Create)];
+        _queue.Enqueue(tasks);
+        return tasks;
+    }
+}
