@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
 # Measures a cluster on this machine: Redis and silos on loopback, one worker each, silos pinned to one core each.
 # usage: bench/cluster.sh scaling     compares one silo with two, in alternating runs (set ROUNDS, CAMPAIGN)
+#        bench/cluster.sh proposal FILE   times a whole campaign with its map on one silo and on two (set ROUNDS)
 #        bench/cluster.sh million     measures speed and memory on a million tiny cells (set CELLS), then cancels a run
 #        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
-# Set TOOL to the folder of a ScenarioGrid.Silo.dll to measure another build.
+# Set TOOL to the folder of a ScenarioGrid.Silo.dll to measure another build, and CLI to its command line.
 set -euo pipefail
+[ -z "${2:-}" ] || set -- "$1" "$(realpath "$2")"
 cd "$(dirname "$0")/.."
-mode=${1:?scaling, million or flood}
+mode=${1:?scaling, proposal, million or flood}
 work=$(mktemp -d)
 pids=()
 end() {
@@ -83,6 +85,25 @@ scaling)
   two=$(median "$work/speed2")
   echo "scaling: path-ticks/s of one silo $one, of two $two, ratio $(awk -v a="$one" -v b="$two" 'BEGIN { printf "%.2f", b / a }')"
   ;;
+proposal)
+  file=${2:?name the campaign file}
+  cli=${CLI:-./scenariogrid}
+  for round in $(seq "${ROUNDS:-1}"); do
+    for n in 1 2; do
+      up "$n"
+      id=run-$n-$round
+      $cli submit "$file" --cluster "http://127.0.0.1:$((redis_port + 10000))" --id "$id" --runs "$work" --no-wait \
+        >/dev/null 2>&1
+      ended "$id"
+      { seconds "$id" && echo; } >>"$work/seconds$n"
+      echo "$n silos: $(seconds "$id") s, $(api "campaigns/$id" | field state)," \
+        "evidence $(api "campaigns/$id/decision" | sha256sum | cut -c 1-12)," \
+        "map $(api "campaigns/$id/map" | sha256sum | cut -c 1-12)"
+      down
+    done
+  done
+  awk -v a="$(median "$work/seconds1")" -v b="$(median "$work/seconds2")" 'BEGIN { printf "ratio %.2f\n", a / b }'
+  ;;
 million)
   cells=${CELLS:-1000000}
   sed "/pool.fee/s/steps: 1000/steps: $((cells / 1000))/" bench/million.yaml >"$work/tiny.yaml"
@@ -120,7 +141,7 @@ flood)
     "accepted work goes on: $(api "campaigns/$id" | field state), $(api cluster | grep -o 'cell [0-9]*' | wc -l) workers busy"
   ;;
 *)
-  echo "Unknown mode '$mode'. Use scaling, million or flood." >&2
+  echo "Unknown mode '$mode'. Use scaling, proposal, million or flood." >&2
   exit 2
   ;;
 esac
