@@ -28,6 +28,11 @@ public sealed record ChartAxis(string Name)
     /// <summary>Creates an axis with a unit that suits the values.</summary>
     public static ChartAxis Create(string name, UnitInfo? unit, IEnumerable<double> values)
     {
+        if (unit == UsdPerSecond.Info)
+        {
+            return new(name) { Unit = new DisplayUnit(1.0 / 86_400, "USD/d") };
+        }
+
         var isAmount = unit == Usd.Info || unit == UsdPerToken.Info || unit == Number.Info || unit == Count.Info;
         return new(name) { Unit = isAmount ? new DisplayUnit(1, unit!.Symbol) : DisplayUnit.Choose(unit, values) };
     }

@@ -43,6 +43,15 @@ public readonly record struct DisplayUnit(double Factor, string Name)
         return new DisplayUnit(factor, (letter + " " + unit.Symbol).Trim());
     }
 
+    /// <summary>Chooses the largest unit in which a duration has at most four digits, or null if none does.</summary>
+    internal static DisplayUnit? ChooseExact(double seconds)
+    {
+        static bool IsShort(double count) => Axis.IsSame(QuantityFormat.Rounded(count, 4), count);
+        return Array.FindAll(Durations, d => seconds >= 2 * d.Factor && IsShort(seconds / d.Factor)) is [var unit, ..]
+            ? unit
+            : null;
+    }
+
     /// <summary>Converts a value to this unit, with six significant digits. Returns null if it is not finite.</summary>
     public double? Convert(double value) => double.IsFinite(value) ? Round(QuantityFormat.Divide(value, Factor)) : null;
 

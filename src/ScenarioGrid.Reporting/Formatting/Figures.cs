@@ -57,9 +57,14 @@ public static partial class Figures
         [.. campaign.Limits.Where(l => l.Measure == measure && l.Statistic == statistic).Select(l => l.Limit)];
 
     /// <summary>Formats a limit with as many digits as it has.</summary>
-    public static string FormatExact(double value, UnitInfo unit) => double.IsFinite(value)
-        ? FormatUntil(Digits, digits => Round(value, unit, digits), shown => Axis.IsSame(shown, value))
-        : QuantityFormat.Input(value, unit);
+    /// <remarks>A duration takes a smaller unit if that is shorter, so 50 hours are not 2.083333333 days.</remarks>
+    public static string FormatExact(double value, UnitInfo unit) => value switch
+    {
+        _ when !double.IsFinite(value) => QuantityFormat.Input(value, unit),
+        > 3600 when unit == Second.Info && DisplayUnit.ChooseExact(value) is { } time =>
+            $"{QuantityFormat.Number(value / time.Factor)} {time.Name}",
+        _ => FormatUntil(Digits, digits => Round(value, unit, digits), shown => Axis.IsSame(shown, value)),
+    };
 
     /// <summary>Formats the value of a parameter. A rate is given per day or per year, according to its size.</summary>
     /// <param name="parameter">The parameter.</param>
@@ -223,6 +228,12 @@ public static partial class Figures
         {
             var (text, shown) = Round(1 / value, Count.Info, digits, isRare: false, (Rounding)(-(int)rounding));
             return ($"1 in {text}", 1 / shown);
+        }
+
+        if (unit == UsdPerSecond.Info)
+        {
+            var (text, shown) = Round(value * SecondsPerDay, Usd.Info, digits, isRare: false, rounding);
+            return ($"{text}/d", shown / SecondsPerDay);
         }
 
         var display = ChooseUnit(RoundNumber(value, digits, rounding), unit);

@@ -98,7 +98,8 @@ public static class ConfigurationText
         {
             { Symbol: "s" } => Prose.Duration(value),
             _ when BookFigures.IsAssetUnit(unit) || needsDigits => BookFigures.FormatTerm(value, unit),
-            { Symbol: "USD/s" } when axis.ListedLevels is null => $"{Figures.FormatExact(value * 86_400, Usd.Info)}/d",
+            { Symbol: "USD/s" } when axis.ListedLevels is null => Figures.FormatExact(value, unit),
+            { Symbol: "USD/s" } when !axis.ListedLevels!.Contains(value) => Figures.FormatPrecise(value, unit),
             _ when isMixed && rate.Suffix is not null => QuantityFormat.Text(value, unit, rate),
             _ when isMixed && unit == Fraction.Info => Figures.FormatExact(value, unit),
             _ => axis.FormatValue(value),

@@ -57,6 +57,21 @@ public class FiguresTests
     public void The_distance_between_shares_is_shown_however_small(double difference, string expected) =>
         Assert.Equal(expected, Figures.FormatDistance(difference, Fraction.Info));
 
+    [Theory]
+    [InlineData(50 * 3600, "50 h")]
+    [InlineData(54 * 3600, "2.25 d")]
+    [InlineData(130 * 60, "130 min")]
+    [InlineData(3600, "1 h")]
+    public void A_limit_on_a_duration_has_a_unit_in_which_it_is_short(double seconds, string expected) =>
+        Assert.Equal(expected, Figures.FormatExact(seconds, Second.Info));
+
+    [Fact]
+    public void A_flow_of_money_and_its_limit_are_given_per_day()
+    {
+        Assert.Equal("20M USD/d", Figures.FormatExact(20e6 / 86_400, UsdPerSecond.Info));
+        Assert.Equal("24M USD/d", Figures.Format(24e6 / 86_400, UsdPerSecond.Info, 20e6 / 86_400));
+    }
+
     [Fact]
     public void Durations_and_shares_have_natural_units()
     {
