@@ -37,6 +37,9 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
 
     private LimitSpec? Spec { get; init; }
 
+    /// <summary>The values across which no figure is rounded.</summary>
+    private double[] Thresholds => Limit is { } limit ? [limit] : [];
+
     /// <summary>Returns the limits of a campaign.</summary>
     public static Metric[] FromLimits(Campaign campaign) =>
         [.. campaign.Limits.Select(limit => Create(campaign, limit.Measure, limit.Statistic) with
@@ -92,26 +95,22 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
     }
 
     /// <summary>Formats a value, as in "$12M", without rounding it across the limit.</summary>
-    public string Format(double value)
-    {
-        double[] limits = Limit is { } limit ? [limit] : [];
-        return Figures.Compact(value switch
-        {
-            double.NaN => IsExact ? "unknown" : "not observed",
-            double.PositiveInfinity when UnitInfo == Second.Info => "never ends",
-            double.PositiveInfinity => "unbounded",
-            double.NegativeInfinity => "minus infinity",
-            _ when BookFigures.IsAssetUnit(UnitInfo) => BookFigures.Format(value, UnitInfo),
-            _ when IsExact => Figures.Format(value, UnitInfo, limits),
-            _ => Figures.FormatSampled(value, UnitInfo, limits),
-        });
-    }
+    public string Format(double value) => Format(value, Thresholds);
+
+    /// <summary>Formats an estimate. If it is undecided, rounding keeps it inside its interval.</summary>
+    public string FormatEstimate(Reading reading) =>
+        Format(reading.Value, [.. Thresholds, .. new[] { reading.Low, reading.High }.Where(reading.MustDifferFrom)]);
 
     /// <summary>Formats the 95 % interval, rounded outwards. It is empty for a figure that has none.</summary>
     public string FormatInterval(Reading reading)
     {
-        string Round(double end, bool isUpper) =>
-            Figures.Compact(Figures.FormatBound(end, UnitInfo, isUpper, Limit is { } limit ? [limit] : []));
+        string Round(double end, bool isUpper)
+        {
+            // Rounding must not double the distance from an undecided estimate.
+            double[] farthest = reading.MustDifferFrom(end) ? [2 * end - reading.Value] : [];
+            return Figures.Compact(Figures.FormatBound(end, UnitInfo, isUpper, [.. Thresholds, .. farthest]));
+        }
+
         return (reading.Low, reading.High) switch
         {
             _ when double.IsNaN(reading.Value) || reading.Low == reading.High => "",
@@ -130,6 +129,17 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
         { IsUpper: true } => Figures.Compact(Figures.FormatExact(Spec.Limit, UnitInfo)),
         _ => $"{Spec.Symbol} {Figures.Compact(Figures.FormatExact(Spec.Limit, UnitInfo))}",
     };
+
+    private string Format(double value, double[] thresholds) => Figures.Compact(value switch
+    {
+        double.NaN => IsExact ? "unknown" : "not observed",
+        double.PositiveInfinity when UnitInfo == Second.Info => "never ends",
+        double.PositiveInfinity => "unbounded",
+        double.NegativeInfinity => "minus infinity",
+        _ when BookFigures.IsAssetUnit(UnitInfo) => BookFigures.Format(value, UnitInfo),
+        _ when IsExact => Figures.Format(value, UnitInfo, thresholds),
+        _ => Figures.FormatSampled(value, UnitInfo, thresholds),
+    });
 }
 
 /// <summary>The last value of a parameter at which an exact limit holds, with the others as reported.</summary>

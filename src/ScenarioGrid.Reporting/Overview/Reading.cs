@@ -57,4 +57,8 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
 
     /// <summary>A key that is smaller for a worse mark, and then for less headroom.</summary>
     internal (int Rank, double Margin) Slack => (MemoContext.Rank(Mark ?? Verdict.Pass), Margin);
+
+    /// <summary>Returns true if the figure is undecided, and an end of its interval is over 0.01 % away.</summary>
+    internal bool MustDifferFrom(double end) =>
+        Mark == Verdict.Undecided && double.IsFinite(end) && Math.Abs(end - Value) > 1e-4 * Math.Abs(Value);
 }

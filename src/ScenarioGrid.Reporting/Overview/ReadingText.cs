@@ -24,7 +24,7 @@ public static class ReadingText
     /// <summary>Formats a figure without its mark. One that is too close to call has its interval.</summary>
     public static string FormatValue(Metric metric, Reading reading)
     {
-        var value = metric.Format(reading.Value) + (reading.IsMedian ? " (median)" : "");
+        var value = metric.FormatEstimate(reading) + (reading.IsMedian ? " (median)" : "");
         var adverseEnd = metric.IsHigherBetter == true ? reading.Low : reading.High;
         var isSampled = reading.Source is ReadingSource.Simulation or ReadingSource.Tactic;
         return reading switch
@@ -47,7 +47,9 @@ public static class ReadingText
     public static string FormatUse(Metric metric, Reading reading) => reading switch
     {
         _ when !double.IsFinite(reading.Value) => "",
-        { IsPartial: true, Headroom: >= 0 } => "",
+        { IsPartial: true, Value: 0, Headroom: >= 0 } => "",
+        { IsPartial: true, Headroom: >= 0 } =>
+            $"{(reading.Share is null ? "≤" : "≥")} {FormatUse(metric, reading with { IsPartial = false })}",
         { Share: >= 10 and var share } => $"{Figures.FormatSampled(share, Number.Info)}×",
         { Share: > 0.99 and < 1 } => "99%",
         { Share: > 1 and < 1.01 } => "101%",

@@ -190,6 +190,16 @@ public class RunSummaryTests
         Assert.Contains("$7.99M ($7.9M to $8.1M) ?", Create([7.99e6, 9e6, 10e6]).Print());
 
     [Fact]
+    public void An_undecided_estimate_is_not_rounded_onto_the_ends_of_its_interval()
+    {
+        var limit = Summarise(Create([1e6, 2e6, 3e6])).Limits[0];
+
+        var reading = limit.Read(new Estimate(8.07e6, 7.98e6, 8.09e6, 0.03e6, 64));
+
+        Assert.Equal("$8.07M ($7.9M to $8.1M)", ReadingText.FormatValue(limit, reading));
+    }
+
+    [Fact]
     public void A_better_configuration_that_is_undecided_is_named()
     {
         var finding = Assert.Single(Summarise(Create([1e6, 7.99e6, 10e6], objective: "maximise")).Find("passed-over"));
@@ -272,7 +282,7 @@ public class RunSummaryTests
         Assert.Equal("minus infinity", limit.Format(double.NegativeInfinity));
         Assert.Equal("$1M (median)", ReadingText.FormatValue(limit, reading with { IsMedian = true }));
         Assert.Equal("$1M (too few paths)", ReadingText.FormatValue(limit, open));
-        Assert.Empty(ReadingText.FormatUse(limit, reading with { IsPartial = true }));
+        Assert.Equal("≥ 13%", ReadingText.FormatUse(limit, reading with { IsPartial = true }));
     }
 
     [Fact]
