@@ -124,14 +124,15 @@ internal sealed class ParameterChart
     private IEnumerable<AxisMark> MarkBoundaries()
     {
         var boundaries = _sweep.Summary.Limits.Select(limit => limit.ReachedAt).OfType<LimitBoundary>();
-        var values = boundaries.Where(boundary => boundary.Parameter == _axis).Select(boundary => boundary.Value);
-        foreach (var value in values.OrderBy(value => Math.Abs(value - _sweep.Reported.Settings[_axis])))
+        var own = boundaries.Where(boundary => boundary.Parameter == _axis);
+        foreach (var boundary in own.OrderBy(boundary => Math.Abs(boundary.Value - _sweep.Reported.Settings[_axis])))
         {
+            var value = boundary.Value;
             if (Array.FindIndex(_values, tested => tested > value) is > 0 and var next)
             {
                 var share = (value - _values[next - 1]) / (_values[next] - _values[next - 1]);
                 var position = _positions[next - 1] + share * (_positions[next] - _positions[next - 1]);
-                yield return new AxisMark(position, $"Limit reached at {Parameter.Format(value)}", IsAlert: true);
+                yield return new AxisMark(position, $"Breached {boundary.Describe(Parameter)}", IsAlert: true);
             }
         }
     }

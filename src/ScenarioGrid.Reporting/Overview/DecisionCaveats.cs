@@ -117,11 +117,12 @@ internal sealed class DecisionCaveats(
             : 0;
         foreach (var limit in summary.TightestFirst.OrderBy(GetRoom).Select(index => summary.Limits[index]))
         {
-            if (limit.ReachedAt is var (axis, value))
+            if (limit.ReachedAt is (var axis, var value) boundary)
             {
                 var parameter = summary.Parameters[axis];
-                var name = summary.Parameters.Count > 1 ? $"{context.NameParameter(axis)} " : "";
-                yield return Caveat("limit-reached", LimitReached, $"At {name}{parameter.Format(value)}: {limit.Label}")
+                var values = boundary.Describe(parameter);
+                var place = summary.Parameters.Count > 1 ? $"{parameter.Label} {values}" : Prose.Capitalise(values);
+                yield return Caveat("limit-reached", LimitReached, $"{place}: {limit.Label}")
                     .About(limit.Expression).With("value", value) with { Parent = parameter.Name };
             }
         }
@@ -270,5 +271,5 @@ internal sealed class DecisionCaveats(
     }
 
     private string Name(EvaluatedCell other) => string.Join(", ", MemoContext.GetDifferences(other, cell)
-        .Select(axis => $"{summary.Parameters[axis].Label} {summary.Parameters[axis].Format(other.Settings[axis])}"));
+        .Select(axis => $"{summary.Parameters[axis].Label} {summary.Parameters[axis].Quote(other.Settings[axis])}"));
 }

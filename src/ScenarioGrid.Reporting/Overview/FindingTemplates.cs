@@ -37,6 +37,9 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
         };
     }
 
+    /// <summary>Returns a measure with its case as a limit writes it, such as "fund.unpaid in theft".</summary>
+    internal static string? NameAsInLimits(string? measure) => measure?.Replace($"{NamedCase.Separator}", " in ");
+
     private static string Whole(Finding finding, string figure) =>
         finding.Figures[figure].ToString("N0", CultureInfo.InvariantCulture);
 
@@ -94,8 +97,8 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
             Open, "The scenario ends before the losses do", Quote(finding, "value"), AdviseHorizon(finding)),
         FindingCode.BufferExhausted => new(
             Open, "The limited fund runs out, and no limit covers the rest",
-            $"Mean {finding.Subject} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}{Place(finding)}.",
-            $"Add a limit on {finding.Subject}."),
+            $"Mean {NameAsInLimits(finding.Subject)} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}"
+            + $"{Place(finding)}.", $"Add a limit on {NameAsInLimits(finding.Subject)}."),
         FindingCode.CaseNotLimited => new(
             Open, $"No limit on a measure applies in {finding.Subject ?? "this campaign"}", Advice: "Add a limit."),
         FindingCode.LossNotLimited => new(
@@ -227,7 +230,7 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
 
         var breaches = summary.Limits.Select((_, i) => all.Count(c => c.Limits[i].Mark == Verdict.Fail)).ToList();
         var counts = summary.Limits.Zip(breaches, (limit, count) => $"{limit.Label}: breached by {count}.");
-        var advice = breaches.Contains(all.Count) ? "Widen the sweep" : "Try values between the swept ones";
+        var advice = breaches.Contains(all.Count) ? "Widen the sweep" : "Try values between and beyond the swept ones";
         return new(
             Open, $"All {all.Count} tested configurations fail", string.Join(' ', counts),
             $"{advice}, or add other parameters.");
@@ -237,7 +240,8 @@ internal sealed class FindingTemplates(MemoContext context, RunSummary summary)
     {
         var mean = FormatMean(finding.Parent, finding.GetFigure("mean"));
         var today = finding.GetFigure("currentMean") is { } value ? $"Today: {FormatMean(finding.Parent, value)}." : "";
-        return new(Background, $"{finding.Subject} adds {mean} to the mean of {finding.Parent}", today);
+        var text = $"{NameAsInLimits(finding.Subject)} adds {mean} to the mean of {NameAsInLimits(finding.Parent)}";
+        return new(Background, text, today);
     }
 
     private LabelledFinding DescribeCondition(Finding finding)

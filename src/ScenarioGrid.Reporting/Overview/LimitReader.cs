@@ -92,7 +92,10 @@ internal sealed class LimitReader(ReportData data)
         }
 
         var rounding = breaching > value ? Figures.Rounding.Down : Figures.Rounding.Up;
-        return new LimitBoundary(axis, Figures.RoundNumber(value, BoundaryDigits, rounding));
+        return new LimitBoundary(axis, Figures.RoundNumber(value, BoundaryDigits, rounding))
+        {
+            IsUpper = breaching > value,
+        };
     }
 
     /// <summary>Returns false for the result of a tactic that says nothing about a limit.</summary>

@@ -145,4 +145,11 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
 /// <summary>The last value of a parameter at which an exact limit holds, with the others as reported.</summary>
 /// <param name="Parameter">The index of the parameter.</param>
 /// <param name="Value">The value in base units, rounded towards the side that holds.</param>
-public sealed record LimitBoundary(int Parameter, double Value);
+public sealed record LimitBoundary(int Parameter, double Value)
+{
+    /// <summary>True if larger values breach the limit, and false if smaller ones do.</summary>
+    internal bool IsUpper { get; init; }
+
+    /// <summary>Names the values that breach the limit, as in "above $12M".</summary>
+    internal string Describe(VariedParameter parameter) => $"{(IsUpper ? "above" : "below")} {parameter.Format(Value)}";
+}

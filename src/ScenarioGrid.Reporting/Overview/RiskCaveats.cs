@@ -64,7 +64,8 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         var routes = _data.GetExposure(cell).Routes.Where(item => item.Route.Takes > 0);
         if (routes.MaxBy(item => item.Route.Takes) is { Route: var route, Instance: var instance })
         {
-            var needs = Figures.Compact(RoutesBlock.FormatNeeds(route));
+            // The needs stand in brackets, so they lose their own.
+            var needs = Figures.Compact(RoutesBlock.FormatNeeds(route)).Replace(" (", ", ").Replace(")", "");
             var text = $"About {Dollars(route.Takes)} per theft by {instance} {route.Name} ({needs})";
             yield return Caveat(
                 "largest-route", StillAtRisk, text,
@@ -96,8 +97,11 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         var sign = new HorizonCut(_data).Sign;
         foreach (var loss in losses)
         {
-            var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} ({loss.Measure.Port.DisplayName})";
-            var detail = $"No limit covers {loss.Measure.Name}. Mean of the worst 1 % of paths, up to the horizon.";
+            var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? name : "the scenario";
+            var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} "
+                + $"({loss.Measure.Port.DisplayName} in {place}, ES 99)";
+            var detail = $"No limit covers {FindingTemplates.NameAsInLimits(loss.Measure.Name)}. "
+                + "Mean of the worst 1 % of paths, without stress cases and up to the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;
             yield return Caveat("uncovered-loss", topic, text, detail).About(loss.Measure.Name, cell.Index)
                 .With("mean", loss.Mean).With("es99", loss.ExpectedShortfall) with { Parent = loss.Bearer };

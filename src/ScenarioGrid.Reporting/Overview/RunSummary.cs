@@ -126,6 +126,12 @@ public sealed record VariedParameter([property: JsonIgnore] Axis Axis)
         var namesToken = Axis.Unit is { } unit && BookFigures.IsAssetUnit(unit) && Label.Contains(unit.Symbol);
         return Figures.Compact(namesToken ? BookFigures.RemoveSymbol(text, Axis.Unit!) : text);
     }
+
+    /// <summary>Formats a value that follows the label. A name is quoted, so that it does not extend it.</summary>
+    public string Quote(double value) =>
+        Axis is { Setting.Choices: not null } or { Target: AxisTarget.Slot or AxisTarget.Substitute }
+            ? Prose.Quote(Format(value))
+            : Format(value);
 }
 
 /// <summary>An exact figure today and after the change.</summary>

@@ -162,7 +162,7 @@ public sealed class SummaryScreen(RunSummary summary)
         var isReported = summary.Reported?.Configuration.Limits.Any(r => r.StressCase == scenario.Name) ?? true;
         var label = scenario switch
         {
-            { IsStressCase: true } => isReported ? "Stress case" : "Today fails if",
+            { IsStressCase: true } => isReported ? "Deciding case" : "Today fails if",
             { Name: "" } => "Scenario",
             _ => $"Case {scenario.Name}",
         };
@@ -207,6 +207,8 @@ public sealed class SummaryScreen(RunSummary summary)
             CellRole.Current => [CreateBadge("Today", summary.Status)],
             CellRole.Proposed => [.. before, CreateBadge("Proposal", summary.Status)],
             CellRole.Closest when status == RunStatus.Fail => [.. before, new("✗ Nothing passes", Verdict.Fail)],
+            CellRole.Closest when status == RunStatus.NotTested && today is not null =>
+                [.. before, new("? Closest not fully tested", Verdict.Undecided)],
             _ => [.. before, CreateBadge(today is null ? "" : Action, status)],
         };
     }
@@ -219,8 +221,8 @@ public sealed class SummaryScreen(RunSummary summary)
             var parameter = summary.Parameters[axis];
             if (before?[axis] != value)
             {
-                var from = before is null ? null : parameter.Format(before[axis]);
-                yield return new HeadlineValue(parameter.Label, from, parameter.Format(value));
+                var from = before is null ? null : parameter.Quote(before[axis]);
+                yield return new HeadlineValue(parameter.Label, from, parameter.Quote(value));
             }
         }
     }

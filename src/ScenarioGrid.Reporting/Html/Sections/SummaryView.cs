@@ -63,6 +63,7 @@ public sealed class SummaryView
     {
         { Headline: [] } => Screen.Summary.Campaign,
         { Summary.Reported.Role: CellRole.Recommended or CellRole.Proposed } => null,
+        { Summary.Reported.Role: CellRole.Closest } => "Closest to passing:",
         _ => $"{Screen.Action}:",
     };
 
