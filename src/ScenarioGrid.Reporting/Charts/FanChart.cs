@@ -32,7 +32,8 @@ internal static class FanChart
 
     /// <summary>Creates the chart of the service level, or returns null if it was not recorded.</summary>
     public static Chart? CreateService(ReportData data) => data.Outcome.Service is { } service
-        ? new Chart("service", "Service of the whole system", GetCaption(data), [CreatePlot(data, service.Series)])
+        ? new Chart(
+            "service", ServiceText.GetTitle(data.Campaign), GetCaption(data), [CreatePlot(data, service.Series)])
         : null;
 
     /// <summary>Returns true if the last step is larger than every value before it.</summary>

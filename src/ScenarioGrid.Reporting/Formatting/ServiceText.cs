@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Reporting.Formatting;
@@ -7,6 +8,10 @@ namespace ScenarioGrid.Reporting.Formatting;
 /// <remarks>Service is the level at which the system works for its users, from 0 (not at all) to 1 (fully).</remarks>
 internal static class ServiceText
 {
+    /// <summary>Returns the title, which names the case: service is measured only in the first.</summary>
+    public static string GetTitle(Campaign campaign) =>
+        campaign.NamedCases is [{ Name: [_, ..] name }, ..] ? $"Service in case {name}" : "Service";
+
     /// <summary>Describes how far service falls, for how long, and whether it recovers.</summary>
     public static string Describe(ServiceCurve curve)
     {
@@ -33,8 +38,10 @@ internal static class ServiceText
         var recovery = double.IsInfinity(loss.RecoverySeconds)
             ? "It has not recovered when the scenario ends"
             : $"The longest recovery takes {Duration(loss.RecoverySeconds)}";
-        return $"falls to {lowest} and is below {Figures.FormatExact(fullService, Fraction.Info)} for "
-            + $"{Duration(loss.DegradedSeconds)} in total. {recovery}";
+        var time = double.IsFinite(loss.DegradedSeconds)
+            ? $"for {Duration(loss.DegradedSeconds)} in total"
+            : "indefinitely";
+        return $"falls to {lowest} and is below {Figures.FormatExact(fullService, Fraction.Info)} {time}. {recovery}";
     }
 
     private static string Duration(double seconds) => Figures.Format(seconds, Second.Info);

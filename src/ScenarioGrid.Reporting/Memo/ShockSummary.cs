@@ -9,16 +9,20 @@ internal static class ShockSummary
 {
     private const int MaxEvents = 8;
 
-    /// <summary>Returns a sentence for each crisis and each other shock, or no note if there is none.</summary>
-    public static IEnumerable<MemoNote> GetNotes(Campaign campaign)
+    /// <summary>Returns a sentence for each crisis and each other shock, in one note per case that has any.</summary>
+    public static IEnumerable<MemoNote> GetNotes(Campaign campaign) =>
+        campaign.NamedCases.SelectMany(named => GetNotes(campaign, named));
+
+    private static IEnumerable<MemoNote> GetNotes(Campaign campaign, NamedCase named)
     {
-        var crises = campaign.Crises.Where(crisis => crisis.Time.Severity > 0)
+        var crises = campaign.Crises.Where(crisis => crisis.Time.Severity > 0 && named.Includes(crisis.Name))
             .Select(c => $"Crisis {Prose.Quote(c.Crisis)} {DescribeTime(campaign, c.Name, c.Time)}.");
-        var shocks = campaign.Shocks.Where(shock => shock is { Crisis: null, Time.Severity: > 0 })
+        var shocks = campaign.Shocks.Where(shock => shock is { Crisis: null, Time.Severity: > 0 } && named.Includes(shock.Name))
             .Select(shock => Describe(campaign, shock));
         List<string> sentences = [.. crises, .. shocks];
         var others = sentences.Count > MaxEvents ? $" The file has {sentences.Count - MaxEvents} more." : "";
-        var text = string.Join(' ', sentences.Take(MaxEvents)) + others;
+        var scope = named.Name.Length == 0 ? "" : $"Case {named.Name}: ";
+        var text = scope + string.Join(' ', sentences.Take(MaxEvents)) + others;
         return sentences.Count == 0 ? [] : [new MemoNote("Shocks", text)];
     }
 

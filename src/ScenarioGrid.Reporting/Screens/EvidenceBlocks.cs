@@ -118,7 +118,8 @@ public sealed class EvidenceBlocks(ReportData data, string? runFolder = null)
 
         if (data.Outcome.Service is { } service)
         {
-            blocks.Add(new MemoBlock("service", "Service", [], [new MemoNote("Level", ServiceText.Describe(service))]));
+            var level = new MemoNote("Level", ServiceText.Describe(service));
+            blocks.Add(new MemoBlock("service", ServiceText.GetTitle(data.Campaign), [], [level]));
         }
 
         return Keep([SummaryTables.Findings(summary), .. blocks, .. Checks(), Reproduce()]);

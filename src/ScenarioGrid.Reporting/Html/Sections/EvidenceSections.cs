@@ -28,7 +28,7 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         CreateReproduce(),
     ];
 
-    private static MemoTable CreateServiceTable(ServiceCurve curve)
+    private MemoTable CreateServiceTable(ServiceCurve curve)
     {
         string[] CreateRow(string name, ServiceLoss loss) =>
         [
@@ -39,8 +39,9 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         ];
 
         var full = Figures.FormatExact(curve.FullService, Fraction.Info);
+        var title = ServiceText.GetTitle(data.Campaign);
         return new MemoTable(
-            curve.WeakestInstance is { } weakest ? $"Service, which is lowest in {weakest}" : "Service",
+            curve.WeakestInstance is { } weakest ? $"{title}, which is lowest in {weakest}" : title,
             ["Path", "Lowest service level", $"Time below {full}", "Recovery time"],
             [CreateRow("Median", curve.Median), CreateRow("95th percentile", curve.Tail)]);
     }

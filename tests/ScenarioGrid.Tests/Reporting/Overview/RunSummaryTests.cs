@@ -146,6 +146,15 @@ public class RunSummaryTests
     }
 
     [Fact]
+    public void The_shocks_of_different_named_cases_are_listed_apart()
+    {
+        var notes = ShockSummary.GetNotes(TestCampaigns.Parse(TestCampaigns.ReadCase("summary/endless-cost"))).ToList();
+
+        Assert.Equal(["Case busy", "Case theft"], notes.Select(note => note.Text.Split(':')[0]));
+        Assert.Equal([false, true], notes.Select(note => note.Text.Contains("Key compromise")));
+    }
+
+    [Fact]
     public void A_passing_current_configuration_is_kept_and_its_untested_tactics_are_named()
     {
         var summary = Summarise(Create([1e6, 2e6, 3e6]));
