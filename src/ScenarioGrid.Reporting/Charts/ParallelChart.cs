@@ -18,8 +18,8 @@ internal static class ParallelChart
         var lines = sample.Select(c => new ParallelLine(
             [.. columns.Select(column => column.Place(c))], PlottedSweep.GetColour(c), c == sweep.Reported,
             sweep.Describe(c)));
-        var caption = $"{sweep.DescribeSample(sample.Count)}. Red lines fail, and the thick one is reported. "
-            + "Drag along an axis to filter.";
+        var legend = sweep.Limits.Count > 0 ? "Red lines fail, and the thick one" : "The thick line";
+        var caption = $"{sweep.DescribeSample(sample.Count)}. {legend} is reported. Drag along an axis to filter.";
         var plot = new ParallelPlot([.. columns.Select(column => column.Axis)], [.. lines]);
         return new Chart("parallel", "Parameters and results together", caption, [plot]);
     }

@@ -52,7 +52,7 @@ public sealed record RunSummary(
     /// <summary>The indices of the limits, with the tightest in the reported configuration first.</summary>
     public required IReadOnlyList<int> TightestFirst { get; init; }
 
-    /// <summary>The objectives, with the primary one first.</summary>
+    /// <summary>The objectives, with the primary one first. Without limits or objectives, a few means.</summary>
     public required IReadOnlyList<Metric> Objectives { get; init; }
 
     /// <summary>The main exact figures that the change moves, and that are neither limits nor objectives.</summary>

@@ -21,6 +21,7 @@ internal sealed class SummaryBuilder(MemoContext context)
     private readonly Campaign _campaign = context.Campaign;
     private readonly LimitReader _reader = new(context.Data);
     private readonly Metric[] _objectives = Metric.FromObjectives(context.Campaign);
+    private readonly int[] _defaults = DefaultMeasures.Choose(context.Data);
 
     /// <summary>Today's configuration, if any, followed by the reported one, if it is another.</summary>
     private readonly IReadOnlyList<EvaluatedCell> _compared = ProposalSummary.GetComparedCells(context);
@@ -45,7 +46,7 @@ internal sealed class SummaryBuilder(MemoContext context)
             Parameters = [.. _data.Axes.Select(axis => new VariedParameter(axis))],
             Limits = reported is null ? _reader.Limits : SolveLimits(reported.Configuration, all),
             TightestFirst = [.. Enumerable.Range(0, readings.Count).OrderBy(limit => readings[limit].Slack)],
-            Objectives = _objectives,
+            Objectives = [.. _objectives, .. _defaults.Select(DescribeDefault)],
             Effects = [.. ListEffects(), .. CompareCapacity()],
             Losses = [.. _compared.SelectMany(ListLosses)],
             Configurations = all,
@@ -116,7 +117,7 @@ internal sealed class SummaryBuilder(MemoContext context)
         return configuration with
         {
             Limits = [.. cases.Select(readings => _reader.FindWorst(cell, readings))],
-            Objectives = [.. cell.Objectives.Select(ReadObjective)],
+            Objectives = [.. cell.Objectives.Select(ReadObjective), .. _defaults.Select(m => ReadDefault(number, m))],
             LimitsByCase = _compared.Any(compared => compared.Index == number) ? cases : [],
             StoppedEarly = cell.IsStopped || cell.StressCases.Count < _campaign.StressCases.All.Count,
             OnFrontier = _data.IsOnFrontier(number),
@@ -127,6 +128,11 @@ internal sealed class SummaryBuilder(MemoContext context)
 
     private Reading ReadObjective(Estimate estimate, int index) =>
         _objectives[index].Read(estimate) with { IsPartial = _reader.Horizon.CutsObjective(index) };
+
+    private Metric DescribeDefault(int measure) => Metric.Create(_campaign, measure, DefaultMeasures.Statistic);
+
+    private Reading ReadDefault(long cell, int measure) =>
+        DescribeDefault(measure).Read(_data.GetEstimate(cell, measure, DefaultMeasures.Statistic) ?? Estimate.NoData);
 
     /// <summary>Compares with today or, without a current configuration, with the nearest failures.</summary>
     private List<ComparedColumn> ChooseColumns(List<ConfigurationSummary> all)

@@ -130,7 +130,7 @@ public sealed class SummaryView
             charts.Add(Show(byParameter?.Create(objective)));
         }
 
-        if (byParameter is null && tradeOffs.Count == 0)
+        if (byParameter is null && tradeOffs.Count == 0 && sweep.Metrics.Count > 0)
         {
             charts.Add(Show(ParallelChart.Create(sweep)));
         }

@@ -26,6 +26,19 @@ public class SummaryChartTests
     }
 
     [Fact]
+    public void A_sweep_without_limits_or_objectives_is_compared_by_one_mean_for_each_goal()
+    {
+        var text = TestCampaigns.ReadCase("summary/window").Split(["objectives:", "limits:"], StringSplitOptions.None);
+
+        var sweep = Arrange(CampaignRuns.RunAllCells(TestCampaigns.Parse(text[0])));
+
+        Assert.Equal(RunStatus.NoLimits, sweep.Summary.Status);
+        Assert.NotEmpty(sweep.Metrics);
+        Assert.Distinct(sweep.Metrics.Select(plotted => plotted.Metric.Goal));
+        Assert.All(sweep.Metrics, m => Assert.True(sweep.All.DistinctBy(c => m.Read(c).Value).Count() > 1));
+    }
+
+    [Fact]
     public void An_exact_limit_is_marked_between_the_values_that_enclose_it()
     {
         var plot = Assert.IsType<CartesianPlot>(new ParameterChart(Arrange(Bridge), axis: 0).Create().Plots[0]);
