@@ -48,6 +48,8 @@ internal sealed class ParameterChart
 
     private string Legend => _line.Exists(c => c.Limits.Any(r => r.IsPartial)) ? PlottedSweep.HollowLegend : "";
 
+    private string ValuesShown => DescribeShown(_line.Count, _sweep.GetLine(_sweep.Reported, _axis).Count, "values");
+
     /// <summary>Creates the chart of the shares of the limits.</summary>
     /// <remarks>Lower limits and limits of zero have no share. If one binds, it is drawn in its own unit.</remarks>
     public Chart Create()
@@ -64,7 +66,7 @@ internal sealed class ParameterChart
         var isClipped = series.Any(line => line.Points.Any(point => point.IsClipped == true));
         var plot = CreatePlot(isClipped ? y with { Max = MaxShare } : y, series);
         var legend = isClipped ? $"{Legend} ▲: off the scale." : Legend;
-        var scope = limits.Count < _sweep.Limits.Count ? $" {limits.Count} of {_sweep.Limits.Count} shown." : "";
+        var scope = DescribeShown(limits.Count, _sweep.Limits.Count, "limits") + ValuesShown;
         return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{legend}", [plot]);
     }
 
@@ -74,10 +76,13 @@ internal sealed class ParameterChart
         var points = _line.Select((c, i) => CreatePoint(plotted, i, 1) with { Colour = PlottedSweep.GetColour(c) });
         var series = new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
         var caption = plotted.Metric.Limit is null ? "In the scenario." : $"Green: within the limit.{Legend}";
-        caption += PlottedSweep.ExplainColours(_line);
+        caption += ValuesShown + PlottedSweep.ExplainColours(_line);
         var plot = CreatePlot(plotted.CreateAxis(_line), [series]);
         return new Chart("response", Prose.Capitalise(plotted.Metric.ShortLabel), caption, [plot]);
     }
+
+    private static string DescribeShown(int shown, int total, string noun) =>
+        shown < total ? $" {shown} of {total} {noun}." : "";
 
     private CartesianPlot CreatePlot(ChartAxis y, ChartSeries[] series)
     {

@@ -10,10 +10,14 @@ internal sealed record PlottedMetric(Metric Metric, Func<ConfigurationSummary, R
     /// <summary>True for an objective that is not only reported.</summary>
     public bool IsOptimised => Metric is { Limit: null, IsHigherBetter: not null };
 
+    /// <summary>The label. Beside limits under stress, that of an objective says that it is from the scenario.
+    /// </summary>
+    public string Title { get; init; } = Metric.Label;
+
     public ChartAxis CreateAxis(IEnumerable<ConfigurationSummary> configurations)
     {
         var values = configurations.Select(configuration => Read(configuration).Value).Append(Metric.Limit ?? 0);
-        return ChartAxis.Create(Metric.Label, Metric.UnitInfo, values) with
+        return ChartAxis.Create(Title, Metric.UnitInfo, values) with
         {
             Limit = Metric.Limit is { } limit ? new AxisLimit(limit, IsUpper: Metric.IsHigherBetter != true) : null,
             Scale = Metric is { Limit: not null, IsHigherBetter: false } ? ChartScale.FromZero : ChartScale.Fitted,
@@ -35,7 +39,11 @@ internal sealed class PlottedSweep
         Reported = reported;
         All = [.. summary.Configurations.Where(configuration => configuration.Error is null)];
         Limits = [.. summary.TightestFirst.Select(i => new PlottedMetric(summary.Limits[i], c => c.Limits[i]))];
-        var objectives = summary.Objectives.Select((metric, i) => new PlottedMetric(metric, c => c.Objectives[i]));
+        var isStressed = Compared.Any(c => c.Limits.Any(reading => reading.StressCase is not null));
+        var objectives = summary.Objectives.Select((metric, i) => new PlottedMetric(metric, c => c.Objectives[i])
+        {
+            Title = isStressed ? $"{metric.Label} (scenario)" : metric.Label,
+        });
         Metrics = [.. Limits, .. objectives.ExceptBy(summary.Limits.Select(m => m.Label), m => m.Metric.Label)];
 
         var today = summary.Today?.Configuration ?? reported;
@@ -129,7 +137,7 @@ internal sealed class PlottedSweep
         Summary.Parameters[axis].Format(configuration.Settings[axis]);
 
     public string FormatSetting(ConfigurationSummary configuration, int axis) =>
-        $"{Summary.Parameters[axis].Label} {FormatValue(configuration, axis)}";
+        $"{Summary.Parameters[axis].Label} {Summary.Parameters[axis].Quote(configuration.Settings[axis])}";
 
     /// <summary>Returns the lines of a tooltip: the status, the values and the figures.</summary>
     public string[] Describe(ConfigurationSummary configuration)

@@ -10,6 +10,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
 {
     private const int MaxMetrics = 12;
     private const int MaxLabelledPoints = 8;
+    private const int MaxSettingLength = 26;
     private const double MaxStretch = 3;
 
     /// <summary>The relative change below which a measure counts as unaffected by a parameter (assumed).</summary>
@@ -113,12 +114,21 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     {
         var role = sweep.FindRole(configuration.Cell);
         var value = pair.Axis is { } axis ? $"[{sweep.FormatValue(configuration, axis)}]" : null;
+        var label = $"{role} {value}".Trim();
+
+        // A bare amount beside the reported point would be read as its loss.
+        if (configuration == sweep.Reported && pair.Axis is { } named
+            && sweep.FormatSetting(configuration, named) is { Length: <= MaxSettingLength } setting)
+        {
+            label = $"{role}\n[{SettingLabels.ToLowerCase(setting)}]";
+        }
+
         var x = pair.X.Read(configuration);
         var y = pair.Y.Read(configuration);
         return new ChartPoint(x.Value, y.Value)
         {
             Colour = PlottedSweep.GetColour(configuration),
-            Label = isLabelled || role is not null ? $"{role} {value}".Trim() : null,
+            Label = isLabelled || role is not null ? label : null,
             IsProminent = role is not null,
             IsHollow = x.IsPartial || y.IsPartial,
             Tooltip = sweep.Describe(configuration),

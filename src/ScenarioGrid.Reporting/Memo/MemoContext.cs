@@ -86,12 +86,6 @@ internal sealed class MemoContext
     /// <summary>Shortens a text from the campaign file, so that the sentence that contains it stays short.</summary>
     public static string Shorten(string text, int maxWords = MaxNameWords) => Prose.Shorten(text, maxWords);
 
-    /// <summary>Returns the label of a parameter, such as "TWAP window".</summary>
-    public string GetLabel(int axis) => Data.Axes[axis].Label;
-
-    /// <summary>Returns the label of a parameter for use within a sentence. Acronyms keep their capitals.</summary>
-    public string NameParameter(int axis) => SettingLabels.ToLowerCase(GetLabel(axis));
-
     /// <summary>Formats the value of a parameter.</summary>
     public string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Data.Axes[axis], value);
 

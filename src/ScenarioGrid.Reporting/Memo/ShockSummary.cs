@@ -17,8 +17,8 @@ internal static class ShockSummary
     {
         var crises = campaign.Crises.Where(crisis => crisis.Time.Severity > 0 && named.Includes(crisis.Name))
             .Select(c => $"Crisis {Prose.Quote(c.Crisis)} {DescribeTime(campaign, c.Name, c.Time)}.");
-        var shocks = campaign.Shocks.Where(shock => shock is { Crisis: null, Time.Severity: > 0 } && named.Includes(shock.Name))
-            .Select(shock => Describe(campaign, shock));
+        var shocks = campaign.Shocks.Where(shock => shock is { Crisis: null, Time.Severity: > 0 })
+            .Where(shock => named.Includes(shock.Name)).Select(shock => Describe(campaign, shock));
         List<string> sentences = [.. crises, .. shocks];
         var others = sentences.Count > MaxEvents ? $" The file has {sentences.Count - MaxEvents} more." : "";
         var scope = named.Name.Length == 0 ? "" : $"Case {named.Name}: ";

@@ -97,9 +97,9 @@ internal sealed class RiskCaveats(MemoContext context, EvaluatedCell cell)
         var sign = new HorizonCut(_data).Sign;
         foreach (var loss in losses)
         {
-            var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? name : "the scenario";
+            var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? $" in {name}," : ", scenario";
             var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} "
-                + $"({loss.Measure.Port.DisplayName} in {place}, ES 99)";
+                + $"({loss.Measure.Port.DisplayName}{place} ES 99)";
             var detail = $"No limit covers {FindingTemplates.NameAsInLimits(loss.Measure.Name)}. "
                 + "Mean of the worst 1 % of paths, without stress cases and up to the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Overview;
@@ -8,7 +9,7 @@ namespace ScenarioGrid.Reporting.Screens;
 /// <summary>The tables that render a <see cref="RunSummary"/>.</summary>
 public static class SummaryTables
 {
-    private const int MaxConfigurations = 25;
+    internal const int MaxConfigurations = 25;
 
     /// <summary>Returns the table of the first screen, with intervals as text.</summary>
     public static MemoBlock Limits(SummaryScreen screen)
@@ -56,12 +57,26 @@ public static class SummaryTables
         }
 
         table.Add(new MemoColumn("Status"), c => VerdictWords.FromReason(c.Reason).ToMemoValue());
-        var counts = summary.Counts;
         var hasCounts = shown.Count > 0 && summary.Limits.Count > 0;
-        var tally = new MemoNote(
-            "Counts", $"Pass: {counts.Passing}. Hold so far: {counts.NotChecked}. Undecided: {counts.Undecided}.");
+        var counts = CountByStatus(summary);
+        var tally = new MemoNote(counts.Label, string.Join(' ', counts.Items.Select(count => $"{count.Text}.")));
         var title = $"Configurations ({shown.Count} of {summary.Counts.Total})";
         return new MemoBlock("configurations", title, table.Build(c => c.Cell), hasCounts ? [tally] : []);
+    }
+
+    /// <summary>Returns the number of configurations with each status. The numbers add up to the total.</summary>
+    public static LabelledRow CountByStatus(RunSummary summary)
+    {
+        static MemoValue Format(string label, long count) => FormattableString.Invariant($"{label}: {count:N0}");
+        var counts = summary.Counts;
+        var failing = summary.Configurations.Count(c => c.Status == RunStatus.Fail);
+        var others = counts.Total - counts.Passing - counts.NotChecked - counts.Undecided - failing;
+        MemoValue[] items =
+        [
+            Format("Pass", counts.Passing), Format("Hold so far", counts.NotChecked),
+            Format("Undecided", counts.Undecided), Format("Fail", failing),
+        ];
+        return new LabelledRow("Counts", others > 0 ? [.. items, Format("Other", others)] : items);
     }
 
     /// <summary>Returns each limit in each case, for today's and the reported configuration.</summary>

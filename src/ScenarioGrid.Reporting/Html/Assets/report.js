@@ -237,12 +237,12 @@
   // no point or line. A label without room is left out, and its text remains in the tooltip.
   function placeLabels(labels, obstacles, area, colours) {
     const taken = [];
-    const height = 14;
     return labels.flatMap(label => {
+      const height = 14 * label.text.split('\n').length;
       const fontWeight = label.isBold ? 600 : 400;
       const width = measureText(label.text, fontWeight);
-      const offsets = [[10, -7], [7, -20], [-width / 2, -23], [-width - 10, -7], [-width - 5, -21], [7, 6],
-        [-width / 2, 9], [-width - 5, 7]];
+      const offsets = [[10, -height / 2], [7, -height - 6], [-width / 2, -height - 9], [-width - 10, -height / 2],
+        [-width - 5, -height - 7], [7, 6], [-width / 2, 9], [-width - 5, 7]];
       if (label.prefersAbove) offsets.unshift([-width / 2, -25], [-4, -25], [4 - width, -25]);
       const boxes = label.anchors.flatMap(([x, y]) =>
         offsets.map(([dx, dy]) => new echarts.graphic.BoundingRect(x + dx - 2, y + dy, width + 4, height)));

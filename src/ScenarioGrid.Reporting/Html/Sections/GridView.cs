@@ -47,7 +47,7 @@ public sealed record GridView(
             caption += $" {Prose.Capitalise(provisional)}: not fully checked.";
         }
 
-        return new GridView(shown.Metric.Label, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
+        return new GridView(shown.Title, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,
             ColumnTitle = summary.Parameters[across].Label,

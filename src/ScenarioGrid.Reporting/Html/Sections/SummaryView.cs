@@ -19,7 +19,7 @@ public sealed class SummaryView
     private const int MaxHeadlineLength = 108;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
-    private const int FindingsLength = 230;
+    private const int FindingsLength = 280;
 
     /// <summary>The number of losing instances from which their picture precedes the configurations.</summary>
     private const int WideSpread = 3;
@@ -90,6 +90,11 @@ public sealed class SummaryView
                 }
 
                 yield return (row with { Items = [.. row.Items.Take(count)] }, row.Items.Count - count);
+            }
+
+            if (Screen.Summary is { Counts.Total: > SummaryTables.MaxConfigurations, Limits.Count: > 0 })
+            {
+                yield return (SummaryTables.CountByStatus(Screen.Summary), 0);
             }
 
             if (Screen.Checks.Items.Count > 0)
