@@ -48,6 +48,8 @@ internal sealed class ParameterChart
 
     private string Legend => _line.Exists(c => c.Limits.Any(r => r.IsPartial)) ? PlottedSweep.HollowLegend : "";
 
+    private string ValuesShown => DescribeShown(_line.Count, _sweep.GetLine(_sweep.Reported, _axis).Count, "values");
+
     /// <summary>Creates the chart of the shares of the limits.</summary>
     /// <remarks>Lower limits and limits of zero have no share. If one binds, it is drawn in its own unit.</remarks>
     public Chart Create()
@@ -64,7 +66,7 @@ internal sealed class ParameterChart
         var isClipped = series.Any(line => line.Points.Any(point => point.IsClipped == true));
         var plot = CreatePlot(isClipped ? y with { Max = MaxShare } : y, series);
         var legend = isClipped ? $"{Legend} ▲: off the scale." : Legend;
-        var scope = limits.Count < _sweep.Limits.Count ? $" {limits.Count} of {_sweep.Limits.Count} shown." : "";
+        var scope = DescribeShown(limits.Count, _sweep.Limits.Count, "limits") + ValuesShown;
         return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{legend}", [plot]);
     }
 
@@ -74,10 +76,13 @@ internal sealed class ParameterChart
         var points = _line.Select((c, i) => CreatePoint(plotted, i, 1) with { Colour = PlottedSweep.GetColour(c) });
         var series = new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
         var caption = plotted.Metric.Limit is null ? "In the scenario." : $"Green: within the limit.{Legend}";
-        caption += PlottedSweep.ExplainColours(_line);
+        caption += ValuesShown + PlottedSweep.ExplainColours(_line);
         var plot = CreatePlot(plotted.CreateAxis(_line), [series]);
         return new Chart("response", Prose.Capitalise(plotted.Metric.ShortLabel), caption, [plot]);
     }
+
+    private static string DescribeShown(int shown, int total, string noun) =>
+        shown < total ? $" {shown} of {total} {noun}." : "";
 
     private CartesianPlot CreatePlot(ChartAxis y, ChartSeries[] series)
     {
@@ -124,14 +129,15 @@ internal sealed class ParameterChart
     private IEnumerable<AxisMark> MarkBoundaries()
     {
         var boundaries = _sweep.Summary.Limits.Select(limit => limit.ReachedAt).OfType<LimitBoundary>();
-        var values = boundaries.Where(boundary => boundary.Parameter == _axis).Select(boundary => boundary.Value);
-        foreach (var value in values.OrderBy(value => Math.Abs(value - _sweep.Reported.Settings[_axis])))
+        var own = boundaries.Where(boundary => boundary.Parameter == _axis);
+        foreach (var boundary in own.OrderBy(boundary => Math.Abs(boundary.Value - _sweep.Reported.Settings[_axis])))
         {
+            var value = boundary.Value;
             if (Array.FindIndex(_values, tested => tested > value) is > 0 and var next)
             {
                 var share = (value - _values[next - 1]) / (_values[next] - _values[next - 1]);
                 var position = _positions[next - 1] + share * (_positions[next] - _positions[next - 1]);
-                yield return new AxisMark(position, $"Limit reached at {Parameter.Format(value)}", IsAlert: true);
+                yield return new AxisMark(position, $"Breached {boundary.Describe(Parameter)}", IsAlert: true);
             }
         }
     }

@@ -52,7 +52,7 @@ public sealed record RunSummary(
     /// <summary>The indices of the limits, with the tightest in the reported configuration first.</summary>
     public required IReadOnlyList<int> TightestFirst { get; init; }
 
-    /// <summary>The objectives, with the primary one first.</summary>
+    /// <summary>The objectives, with the primary one first. Without limits or objectives, a few means.</summary>
     public required IReadOnlyList<Metric> Objectives { get; init; }
 
     /// <summary>The main exact figures that the change moves, and that are neither limits nor objectives.</summary>
@@ -126,6 +126,12 @@ public sealed record VariedParameter([property: JsonIgnore] Axis Axis)
         var namesToken = Axis.Unit is { } unit && BookFigures.IsAssetUnit(unit) && Label.Contains(unit.Symbol);
         return Figures.Compact(namesToken ? BookFigures.RemoveSymbol(text, Axis.Unit!) : text);
     }
+
+    /// <summary>Formats a value that follows the label. A name is quoted, so that it does not extend it.</summary>
+    public string Quote(double value) =>
+        Axis is { Setting.Choices: not null } or { Target: AxisTarget.Slot or AxisTarget.Substitute }
+            ? Prose.Quote(Format(value))
+            : Format(value);
 }
 
 /// <summary>An exact figure today and after the change.</summary>

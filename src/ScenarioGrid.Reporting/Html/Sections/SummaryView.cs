@@ -19,7 +19,7 @@ public sealed class SummaryView
     private const int MaxHeadlineLength = 108;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
-    private const int FindingsLength = 230;
+    private const int FindingsLength = 280;
 
     /// <summary>The number of losing instances from which their picture precedes the configurations.</summary>
     private const int WideSpread = 3;
@@ -63,6 +63,7 @@ public sealed class SummaryView
     {
         { Headline: [] } => Screen.Summary.Campaign,
         { Summary.Reported.Role: CellRole.Recommended or CellRole.Proposed } => null,
+        { Summary.Reported.Role: CellRole.Closest } => "Closest to passing:",
         _ => $"{Screen.Action}:",
     };
 
@@ -89,6 +90,11 @@ public sealed class SummaryView
                 }
 
                 yield return (row with { Items = [.. row.Items.Take(count)] }, row.Items.Count - count);
+            }
+
+            if (Screen.Summary is { Counts.Total: > SummaryTables.MaxConfigurations, Limits.Count: > 0 })
+            {
+                yield return (SummaryTables.CountByStatus(Screen.Summary), 0);
             }
 
             if (Screen.Checks.Items.Count > 0)
@@ -129,7 +135,7 @@ public sealed class SummaryView
             charts.Add(Show(byParameter?.Create(objective)));
         }
 
-        if (byParameter is null && tradeOffs.Count == 0)
+        if (byParameter is null && tradeOffs.Count == 0 && sweep.Metrics.Count > 0)
         {
             charts.Add(Show(ParallelChart.Create(sweep)));
         }

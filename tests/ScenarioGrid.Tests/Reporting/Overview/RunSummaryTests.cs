@@ -146,6 +146,15 @@ public class RunSummaryTests
     }
 
     [Fact]
+    public void The_shocks_of_different_named_cases_are_listed_apart()
+    {
+        var notes = ShockSummary.GetNotes(TestCampaigns.Parse(TestCampaigns.ReadCase("summary/endless-cost"))).ToList();
+
+        Assert.Equal(["Case busy", "Case theft"], notes.Select(note => note.Text.Split(':')[0]));
+        Assert.Equal([false, true], notes.Select(note => note.Text.Contains("Key compromise")));
+    }
+
+    [Fact]
     public void A_passing_current_configuration_is_kept_and_its_untested_tactics_are_named()
     {
         var summary = Summarise(Create([1e6, 2e6, 3e6]));
@@ -188,6 +197,16 @@ public class RunSummaryTests
     [Fact]
     public void An_undecided_figure_is_printed_with_its_interval() =>
         Assert.Contains("$7.99M ($7.9M to $8.1M) ?", Create([7.99e6, 9e6, 10e6]).Print());
+
+    [Fact]
+    public void An_undecided_estimate_is_not_rounded_onto_the_ends_of_its_interval()
+    {
+        var limit = Summarise(Create([1e6, 2e6, 3e6])).Limits[0];
+
+        var reading = limit.Read(new Estimate(8.07e6, 7.98e6, 8.09e6, 0.03e6, 64));
+
+        Assert.Equal("$8.07M ($7.9M to $8.1M)", ReadingText.FormatValue(limit, reading));
+    }
 
     [Fact]
     public void A_better_configuration_that_is_undecided_is_named()
@@ -272,7 +291,7 @@ public class RunSummaryTests
         Assert.Equal("minus infinity", limit.Format(double.NegativeInfinity));
         Assert.Equal("$1M (median)", ReadingText.FormatValue(limit, reading with { IsMedian = true }));
         Assert.Equal("$1M (too few paths)", ReadingText.FormatValue(limit, open));
-        Assert.Empty(ReadingText.FormatUse(limit, reading with { IsPartial = true }));
+        Assert.Equal("≥ 13%", ReadingText.FormatUse(limit, reading with { IsPartial = true }));
     }
 
     [Fact]
