@@ -22,12 +22,13 @@ public static class CriticalPath
 
         // The forecast also lets the JIT compiler optimise the campaign's code.
         var forecast = RunForecast.Measure(campaign);
-        double? onOneWorker = null;
-        foreach (var workers in workerCounts)
+
+        // The coordinator's code is compiled during the first recording, which must not favour the speed-up.
+        var recordings = workerCounts.Distinct().OrderDescending().ToDictionary(n => n, n => Record(campaign, n));
+        var onOneWorker = recordings.GetValueOrDefault(1).Batches?.Sum(batch => batch.Seconds);
+        foreach (var (workers, (batches, hash)) in recordings)
         {
-            var (batches, hash) = Record(campaign, workers);
             var seconds = batches.Sum(batch => batch.Seconds);
-            onOneWorker = workers == 1 ? seconds : onOneWorker;
             var speedUp = onOneWorker is null ? "" : $", speed-up {onOneWorker / seconds:0.0}";
             var planned = forecast.GetSeconds(workers) - forecast.FixedSeconds;
             Console.WriteLine($"{campaign.Name} on {workers} workers: at least {seconds:0.00} s{speedUp}; "

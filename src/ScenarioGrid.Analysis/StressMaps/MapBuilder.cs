@@ -42,7 +42,8 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var cases = ofRows.SelectMany(_ => columns.Axis.Levels, (row, level) => Join(row, columns.Apply(level)));
         var width = columns.Axis.Levels.Length;
         var squares = await SimulateSquaresAsync([.. cases], width).ConfigureAwait(false);
-        var inner = Enumerable.Range(0, squares.Length).Where(index => IsInner(squares, index, width));
+        var inner = Enumerable.Range(0, squares.Length)
+            .Where(index => GetVerdict(squares[index]) == Verdict.Undecided && IsInner(squares, index, width));
         return new StressMap(settings, ChooseShownLimit(squares), rows, columns.Axis, squares) { Inner = [.. inner] };
     }
 
@@ -129,8 +130,13 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var stagesDone = cases.Select(changes => changes.Length > 0 ? 0 : stages.Length).ToArray();
 
         // Losses need not grow with the stress. A square is reopened if its neighbour loses its headroom.
-        bool IsOpen(int index) => stagesDone[index] == 0
-            || (stagesDone[index] < stages.Length && IsUndecided(squares[index]) && !IsInner(squares, index, width));
+        bool NeedsPaths(int index) => GetVerdict(squares[index]) switch
+        {
+            Verdict.Fail => false,
+            Verdict.Pass when stages[stagesDone[index] - 1] >= passPaths => false,
+            _ => !IsInner(squares, index, width),
+        };
+        bool IsOpen(int index) => stagesDone[index] == 0 || (stagesDone[index] < stages.Length && NeedsPaths(index));
         while (Enumerable.Range(0, cases.Count).Where(IsOpen).ToList() is [_, ..] open)
         {
             var stage = open.Min(index => stagesDone[index]);
@@ -146,7 +152,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         return squares;
     }
 
-    /// <summary>Returns true if an undecided square is so far inside the limits that an estimate suffices.</summary>
+    /// <summary>Returns true if a square is so far inside the limits that an estimate suffices.</summary>
     /// <remarks>The harshest square with headroom is never inner, so every chain of them ends in a full test.</remarks>
     private bool IsInner(Estimate[][] squares, int index, int width)
     {
@@ -155,11 +161,13 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
                 .All(result => Campaign.Limits[result.Limit].IsExact || result.Outcome.Margin >= InnerMargin);
 
         var hasHarsherWithRoom = ((index + 1) % width > 0 && HasRoom(index + 1)) || HasRoom(index + width);
-        return IsUndecided(squares[index]) && HasRoom(index) && hasHarsherWithRoom;
+        var milderHaveRoom = (index % width == 0 || HasRoom(index - 1)) && (index < width || HasRoom(index - width));
+        return HasRoom(index) && hasHarsherWithRoom && milderHaveRoom;
     }
 
-    private bool IsUndecided(Estimate[] square) =>
-        square.Length > 0 && LimitResult.FindSimulated(Campaign, square).Verdict == Verdict.Undecided;
+    /// <summary>Returns the verdict of the tightest limit. An error counts as a failure.</summary>
+    private Verdict GetVerdict(Estimate[] square) =>
+        square.Length > 0 ? LimitResult.FindSimulated(Campaign, square).Verdict : Verdict.Fail;
 
     /// <summary>The effects of a candidate on the shown limit, and whether its harshest level breaks any limit.
     /// </summary>

@@ -67,25 +67,41 @@ public sealed class DividedCell
         for (var first = _sequence.PathsDone; first < _sequence.Paths; first += pathsPerBatch)
         {
             var current = CreateRequest(_sequence.Settings, first, Math.Min(first + pathsPerBatch, _sequence.Paths));
-            var ahead = _looksAhead ? ListLikelyRequests() : [];
-            var results = _runner.Run([current, .. ahead]);
-            foreach (var (request, result) in ahead.Zip(results.Skip(1)))
-            {
-                Keep(request, result);
-            }
-
-            if (results[0].Error is { } error)
+            var result = Simulate(current);
+            if (result.Error is { } error)
             {
                 return error;
             }
 
-            foreach (var (measure, values) in current.GetValueColumns(_plan.Campaign).Zip(results[0].PathValues))
+            foreach (var (measure, values) in current.GetValueColumns(_plan.Campaign).Zip(result.PathValues))
             {
                 values.CopyTo(_values[measure], first);
             }
         }
 
         return null;
+    }
+
+    /// <summary>Simulates a request of the current case, in one batch with the cases that may follow.</summary>
+    private CellResult Simulate(CaseRequest current)
+    {
+        var ahead = _looksAhead ? ListLikelyRequests() : [];
+        try
+        {
+            var results = _runner.Run([current, .. ahead]);
+            foreach (var (request, result) in ahead.Zip(results.Skip(1)))
+            {
+                Keep(request, result);
+            }
+
+            return results[0];
+        }
+        catch (QuarantinedCaseException) when (ahead.Count > 0)
+        {
+            // The sequence may end before it reaches that case.
+            _looksAhead = false;
+            return Simulate(current);
+        }
     }
 
     private List<CaseRequest> ListLikelyRequests()

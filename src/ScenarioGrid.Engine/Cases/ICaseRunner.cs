@@ -12,6 +12,7 @@ public interface ICaseRunner
     /// <summary>Simulates the cases, possibly in parallel, and returns their results in the same order.</summary>
     /// <returns>The results as <see cref="CaseSimulator.Run"/> computes them.</returns>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    /// <exception cref="QuarantinedCaseException">A case has crashed or stalled the workers of a cluster.</exception>
     IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests);
 
     /// <summary>Simulates the cases, and also reports each result as early as the runner can.</summary>

@@ -22,6 +22,9 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
     private CellResult[]? _results;
     private ExceptionDispatchInfo? _failure;
 
+    /// <summary>The exception with which the batch of the search has ended, or null.</summary>
+    private ExceptionDispatchInfo? _batchFailure;
+
     private LockstepRunner(int workers) => Workers = workers;
 
     /// <inheritdoc/>
@@ -60,8 +63,10 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
     {
         _requests = requests;
         _results = null;
+        _batchFailure = null;
         _paused.Release();
         _resumed.Wait();
+        _batchFailure?.Throw();
         return _results ?? throw new OperationCanceledException();
     }
 
@@ -102,8 +107,7 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
 
             while (SelectWaiting(FindNeeded(), maxPaths) is [_, ..] waiting)
             {
-                var results = new Queue<CellResult>(runner.Run([.. waiting.SelectMany(own => own._requests!)]));
-                waiting.ForEach(own => own.Resume([.. own._requests!.Select(_ => results.Dequeue())]));
+                maxPaths = TryRunBatch(waiting, runner) ? maxPaths : -1;
             }
 
             var needed = FindNeeded();
@@ -113,6 +117,28 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
         finally
         {
             searches.ForEach(own => own.Dispose());
+        }
+    }
+
+    /// <summary>Resumes searches after their batch. Returns false if they must go on one by one.</summary>
+    private static bool TryRunBatch(List<LockstepRunner> waiting, ICaseRunner runner)
+    {
+        try
+        {
+            var results = new Queue<CellResult>(runner.Run([.. waiting.SelectMany(own => own._requests!)]));
+            waiting.ForEach(own => own.Resume([.. own._requests!.Select(_ => results.Dequeue())]));
+            return true;
+        }
+        catch (QuarantinedCaseException exception)
+        {
+            // The case may belong to a search that will not be needed.
+            if (waiting is [var only])
+            {
+                only._batchFailure = ExceptionDispatchInfo.Capture(exception);
+                only.Resume([]);
+            }
+
+            return false;
         }
     }
 

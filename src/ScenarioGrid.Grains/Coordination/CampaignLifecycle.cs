@@ -68,12 +68,13 @@ internal sealed class CampaignLifecycle(
     /// <remarks>The audit starts before the cells are verified, and is repeated if one of them proves wrong.</remarks>
     public async Task AdvanceAsync()
     {
-        if (_audit is { IsFaulted: true })
+        // The cause of a failure may be a wrong cell, which its replica will reveal.
+        if (_audit is { IsFaulted: true } && ledger.ShardsWithWork.All(shard => shard.IsCase))
         {
             await HandleFailureAsync(_audit.Exception.GetBaseException());
             _audit = null;
         }
-        else if (_audit is { IsCompleted: true } && ledger.IsComplete)
+        else if (_audit is { IsCompleted: true, IsFaulted: false } && ledger.IsComplete)
         {
             await FinishAuditAsync(await _audit);
             _audit = null;

@@ -74,10 +74,3 @@ internal sealed class CaseQueue(ResultLedger ledger, WakeSignal wake) : ICaseQue
         return true;
     }
 }
-
-/// <summary>The exception that ends the work which needs a case for which no worker has returned a result.</summary>
-internal sealed class QuarantinedCaseException(string task, string error) : Exception($"{task}: {error}")
-{
-    /// <summary>The reason for the quarantine.</summary>
-    public string Error => error;
-}

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
@@ -46,10 +47,11 @@ internal sealed class DividedCells(
                 Record(shard, index, run);
             }
 
-            if (!shard.Record.Done.Contains(index) && !_running.ContainsKey(cell))
+            if (!shard.Record.Done.Contains(index))
             {
+                // The shard may have been closed and read again since the join began.
                 shard.Divided.Add(index);
-                _running[cell] = Start(cell, stop);
+                _running[cell] = _running.GetValueOrDefault(cell) ?? Start(cell, stop);
             }
         }
     }

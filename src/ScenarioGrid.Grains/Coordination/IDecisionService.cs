@@ -74,6 +74,14 @@ internal sealed record CaseTask(string Request, int Paths, string Step)
     /// <summary>Completes when the result is stored.</summary>
     public TaskCompletionSource<CellResult> Result { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <summary>Creates the task of a request.</summary>
+    public static CaseTask Create(CaseRequest request, string step, CancellationToken abandoned = default) =>
+        new(request.ToJson(), request.Paths - (request.ValuesFrom ?? 0), step)
+        {
+            IsRange = request.ValuesFrom is not null,
+            Abandoned = abandoned,
+        };
+
     /// <summary>Returns the hash of a request, with the sign bit set.</summary>
     public static long GetKey(string request) =>
         (long)PackedResults.ComputeHash(Encoding.UTF8.GetBytes(request)) | long.MinValue;

@@ -77,14 +77,7 @@ internal sealed class QueueRunner : DividingRunner
 
     private CaseTask[] Enqueue(IReadOnlyList<CaseRequest> requests, CancellationToken abandoned)
     {
-        CaseTask Create(CaseRequest request) =>
-            new(request.ToJson(), request.Paths - (request.ValuesFrom ?? 0), _queue.Step)
-            {
-                IsRange = request.ValuesFrom is not null,
-                Abandoned = abandoned,
-            };
-
-        CaseTask[] tasks = [.. requests.Select(Create)];
+        CaseTask[] tasks = [.. requests.Select(request => CaseTask.Create(request, _queue.Step, abandoned))];
         _queue.Enqueue(tasks);
         return tasks;
     }

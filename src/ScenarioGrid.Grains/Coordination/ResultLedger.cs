@@ -80,12 +80,19 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>Returns a shard that is open.</summary>
     public OpenShard this[long shard] => _open[shard];
 
-    /// <summary>Reads the division and the speed that earlier coordinators have found.</summary>
-    public Task RestoreAsync()
+    /// <summary>Reads the speed, the division and the unverified ranges that earlier coordinators have left.</summary>
+    public async Task RestoreAsync()
     {
         var microseconds = writer.GetCounter(CounterNames.MicrosecondsPrefix + TaskProgress.Sweep);
         Rate.Add(microseconds / 1e6, writer.GetCounter(CounterNames.PathTicksPrefix + TaskProgress.Sweep));
-        return Division.LoadAsync();
+        await Division.LoadAsync();
+        foreach (var request in await writer.RetryAsync(() => store.GetMembersAsync(StoreKeys.Replicas(_id))))
+        {
+            var task = CaseTask.Create(CaseRequest.FromJson(request), TaskProgress.Sweep);
+            _cases[task.Key] = task;
+        }
+
+        await OpenAsync(_cases.Keys);
     }
 
     /// <summary>Reads the shards that are not in memory.</summary>
@@ -132,6 +139,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             }
         }
 
+        KeepForReplica(shard);
         return shard;
     }
 
@@ -270,6 +278,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             {
                 var member = number.ToString(CultureInfo.InvariantCulture);
                 writer.Add(new StoreEffect.Include(StoreKeys.Cases(_id), member));
+                KeepForReplica(shard);
             }
         }
 
@@ -300,6 +309,16 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         writer.Count(CounterNames.MicrosecondsPrefix + phase, (long)(outcome.Seconds * 1e6));
     }
 
+    /// <summary>Stores the request of an unverified range. Nobody asks for it again once its cell is joined.</summary>
+    private void KeepForReplica(OpenShard shard)
+    {
+        var isOpen = shard.Record.Unverified.Count > 0 || shard.Record.Verification.Disputed > 0;
+        if (isOpen && shard.Case is { IsRange: true, Step: TaskProgress.Sweep } range)
+        {
+            writer.Add(new StoreEffect.Include(StoreKeys.Replicas(_id), range.Request));
+        }
+    }
+
     private void StorePaths(TaskOutcome outcome)
     {
         if (outcome.PathBytes > 0 && TryReserve(outcome.PathBytes))
@@ -319,7 +338,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     private void Store(OpenShard shard, CellResult result, byte[] bytes)
     {
         // A range whose values are not stored still has its hash. A new coordinator computes it again.
-        var hasValues = shard.Case is { IsRange: true } && result.Error is null;
+        var hasValues = result.PathValues.Count > 0 && shard.Case is null or { IsRange: true };
         if (!hasValues || (StoresRanges && TryReserve(bytes.Length)))
         {
             _unwritten[shard].Add(bytes);

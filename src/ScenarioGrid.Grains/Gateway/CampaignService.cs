@@ -314,10 +314,6 @@ internal sealed class CampaignService(
         }
     }
 
-    /// <summary>
-    /// Returns a campaign or throws. A campaign that is being removed counts as unknown, except when the removal is
-    /// repeated.
-    /// </summary>
     /// <summary>Returns a record of a campaign, or no bytes if it does not exist.</summary>
     private async Task<byte[]> ReadAsync(string campaign, Caller caller, Func<string, string> getKey)
     {
@@ -325,6 +321,10 @@ internal sealed class CampaignService(
         return (await GuardAsync(() => store.ReadAsync(getKey(record.Id))))[0].Value ?? [];
     }
 
+    /// <summary>
+    /// Returns a campaign or throws. A campaign that is being removed counts as unknown, except when the removal is
+    /// repeated.
+    /// </summary>
     private async Task<CampaignRecord> GetRecordAsync(string campaign, Caller caller, bool includeRemoving = false)
     {
         CheckStore();

@@ -75,7 +75,7 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
             .SelectMany(shard => new[] { StoreKeys.Shard(id, shard), StoreKeys.Results(id, shard) });
         var paths = Enumerable.Range(0, campaign.Size.KeepsPaths ? (int)campaign.Cells : 0)
             .Select(cell => StoreKeys.Paths(id, cell));
-        string[] all = [.. keys, .. paths, StoreKeys.Cases(id), StoreKeys.Division(id)];
+        string[] all = [.. keys, .. paths, StoreKeys.Cases(id), StoreKeys.Division(id), StoreKeys.Replicas(id)];
         return [.. all.Select(key => new StoreEffect.Delete(key))];
     }
 

@@ -65,6 +65,9 @@ public static class StoreKeys
     /// <summary>List of the divided cells, and of the size of the ranges into which each case was divided.</summary>
     public static string Division(string id) => $"c/{id}/division";
 
+    /// <summary>Set of the requests of those ranges of divided cells that have awaited a replica.</summary>
+    public static string Replicas(string id) => $"c/{id}/replicas";
+
     /// <summary>The values of a cell's paths, until the decision is made.</summary>
     public static string Paths(string id, long cell) => $"c/{id}/p/" + cell.ToString(CultureInfo.InvariantCulture);
 

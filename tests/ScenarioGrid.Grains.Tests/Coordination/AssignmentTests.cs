@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Coordination;
@@ -96,6 +97,26 @@ public sealed class AssignmentTests
 
         Assert.Empty(await coordinator.Take("ann"));
         Assert.True(coordinator.Ledger.IsComplete);
+    }
+
+    [Fact]
+    public async Task A_new_coordinator_verifies_the_range_of_a_cell_that_is_already_joined()
+    {
+        var first = await Start(cells: 1, verifiedShare: 1);
+        await first.Finish("ann", await first.Take("ann"));
+        await first.Finish("bob", await first.Take("bob"));
+        var range = CaseTask.Create(new CaseRequest([], Paths: 16) { ValuesFrom = 8 }, TaskProgress.Sweep);
+        first.Cases.Enqueue([range]);
+        await first.Cases.OpenAsync();
+        var held = Assert.Single(await first.Take("ann"));
+        await first.Report("ann", SteppedCoordinator.Outcome(0, assignment: held.Id) with { Shard = range.Key });
+
+        var second = await _grid.Coordinate(first.Writer.Campaign);
+        await second.Ledger.RestoreAsync();
+
+        var replica = Assert.Single(await second.Take("bob"));
+        Assert.Equal((range.Request, true), (replica.Case, replica.IsVerification));
+        Assert.False(second.Ledger.IsComplete);
     }
 
     [Fact]

@@ -63,6 +63,24 @@ public sealed class LockstepRunnerTests
         Assert.Equal(["16 8", "24"], runner.Batches);
     }
 
+    [Theory]
+    [InlineData(true), InlineData(false)]
+    public void A_quarantined_case_ends_the_searches_only_if_they_need_it(bool isNeeded)
+    {
+        var runner = new EchoRunner { Workers = 8, QuarantinedPaths = 2 };
+
+        List<long> Run() => LockstepRunner.RunUntil([3, 2], runner, SumResults, isLast: _ => !isNeeded);
+
+        if (isNeeded)
+        {
+            Assert.Throws<QuarantinedCaseException>(Run);
+        }
+        else
+        {
+            Assert.Equal([9], Run());
+        }
+    }
+
     private static long SumResults(int rounds, ICaseRunner runner) =>
         Enumerable.Range(0, rounds).Sum(_ => runner.Run([new CaseRequest([], Paths: rounds)])[0].Cell);
 
@@ -70,12 +88,16 @@ public sealed class LockstepRunnerTests
     {
         public int Workers { get; init; } = 1;
 
+        public int? QuarantinedPaths { get; init; }
+
         public List<string> Batches { get; } = [];
 
         public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
         {
             Batches.Add(string.Join(' ', requests.Select(request => request.Paths)));
-            return [.. requests.Select(request => new CellResult(request.Paths, [], Error: null))];
+            return requests.Any(request => request.Paths == QuarantinedPaths)
+                ? throw new QuarantinedCaseException("case", "SILO_DEATH")
+                : [.. requests.Select(request => new CellResult(request.Paths, [], Error: null))];
         }
     }
 }
