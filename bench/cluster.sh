@@ -19,7 +19,7 @@ end() {
 trap end EXIT
 [ -n "${TOOL:-}" ] || dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
 silo=${TOOL:-src/ScenarioGrid.Silo/bin/Release/net10.0}/ScenarioGrid.Silo.dll
-redis_port=$((20000 + RANDOM % 10000))
+redis_port=$((20000 + RANDOM % 2000)) # The HTTP ports, 10,000 higher, must lie below the ephemeral ones.
 redis-server --port "$redis_port" --bind 127.0.0.1 --dir "$work" --appendonly yes --appendfsync always --save '' \
   >"$work/redis.log" 2>&1 &
 redis=$!
@@ -41,6 +41,7 @@ up() { # up N LIMITS...: starts N silos, each on its own core
       curl -sf "http://127.0.0.1:$((redis_port + 9999 + n))/health/ready" >/dev/null && break
       sleep 0.1
     done
+    kill -0 "${silos[n - 1]}" 2>/dev/null || { tail "$work/silo$n.log" >&2; exit 1; }
   done
 }
 down() {

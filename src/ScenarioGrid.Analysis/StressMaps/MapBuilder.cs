@@ -25,6 +25,9 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     /// <summary>The share of its headroom that an inner square and its harsher neighbour have left (assumed).</summary>
     private const double InnerMargin = 0.5;
 
+    /// <summary>The cases that were simulated to choose the axes. Some are also squares.</summary>
+    private readonly List<(MapChange[] Changes, Estimate[] Limits)> _probed = [];
+
     private Campaign Campaign => inputs.Campaign;
 
     /// <summary>Returns the map, or null if no stress affects the limit.</summary>
@@ -101,7 +104,9 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var removals = candidates.Select(candidate => candidate.Apply(candidate.Removed));
         var extremes = candidates.Select(candidate => candidate.Apply(candidate.Axis.Levels[^1]));
         var paths = Math.Min(ProbePaths, Campaign.Paths);
-        var results = await simulate([.. removals, .. extremes, []], paths).ConfigureAwait(false);
+        MapChange[][] cases = [.. removals, .. extremes, []];
+        var results = await simulate(cases, paths).ConfigureAwait(false);
+        _probed.AddRange(cases.Zip(results));
         double GetEffect(int probe) => results[probe].Length > 0 && results[^1].Length > 0
             ? double.MaxNumber(Math.Abs(results[probe][limit].Value - results[^1][limit].Value), 0)
             : 0;
@@ -128,6 +133,14 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
 
         var squares = cases.Select(_ => tested).ToArray();
         var stagesDone = cases.Select(changes => changes.Length > 0 ? 0 : stages.Length).ToArray();
+        foreach (var (changes, limits) in _probed.Where(probe => firstPaths <= ProbePaths && probe.Changes.Length > 0))
+        {
+            if (cases.FindIndex(square => square.SequenceEqual(changes)) is >= 0 and var index)
+            {
+                squares[index] = limits;
+                stagesDone[index] = 1;
+            }
+        }
 
         // Losses need not grow with the stress. A square is reopened if its neighbour loses its headroom.
         bool NeedsPaths(int index) => GetVerdict(squares[index]) switch

@@ -18,14 +18,14 @@ public sealed class DivisionTests
 
     private static readonly string GateFolder = Path.Combine(Corpus.Root, "tests", "cases", "gate");
 
-    /// <summary>Every eighth gate case and control. Together they make every type of request.</summary>
-    public static TheoryData<string> GateCases =>
-    [
-        .. Directory.GetFiles(GateFolder, "*.yaml", SearchOption.AllDirectories)
-            .Where(file => !File.ReadLines(file).First().Contains("Rejected", StringComparison.Ordinal))
-            .Select(file => Path.GetRelativePath(GateFolder, file).Replace('\\', '/'))
-            .Order(StringComparer.Ordinal).Where((_, index) => index % 8 == 0),
-    ];
+    /// <summary>Returns every eighth gate case and control.</summary>
+    public static TheoryData<string> GateCases()
+    {
+        var valid = Directory.GetFiles(GateFolder, "*.yaml", SearchOption.AllDirectories)
+            .Where(file => !File.ReadLines(file).First().Contains("Rejected", StringComparison.Ordinal));
+        var names = valid.Select(file => Path.GetRelativePath(GateFolder, file).Replace('\\', '/'));
+        return [.. names.Order(StringComparer.Ordinal).Where((_, index) => index % 8 == 0)];
+    }
 
     [Theory]
     [InlineData(1, 256, 1, CaseSize.Whole)]
@@ -54,6 +54,7 @@ public sealed class DivisionTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [MemberData(nameof(GateCases))]
     public void Results_evidence_and_map_do_not_depend_on_the_number_of_workers(string file)
     {
