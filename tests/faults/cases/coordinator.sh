@@ -90,7 +90,8 @@ case_F31() {
   await_end
   stop_progress_monitor
   check_campaign "$survivor" divided "$(jq -r .resultHash "$alone/manifest.json")"
-  expect_max "path-ticks of the sweep" "$(jq '."pathTicks.sweep"' <<<"$counts")" $((32768 * 240))
+  # The grid has 344 ticks, because it is finer around the shock.
+  expect_max "path-ticks of the sweep" "$(jq '."pathTicks.sweep"' <<<"$counts")" $((32768 * 344))
   expect_max "repeated ranges" "$(jq '.repeatedCases // 0' <<<"$counts")" "$(jq '.hedges // 0' <<<"$counts")"
   # A file of a run starts with a checksum of 32 bytes.
   for part in decision map; do
