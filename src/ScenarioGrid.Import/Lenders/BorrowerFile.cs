@@ -10,6 +10,8 @@ public static class BorrowerFile
     private const long MaxBytes = 512L << 20;
     private const int MaxListedLines = 10;
 
+    private static readonly char[] Delimiters = [',', ';', '\t', '|'];
+
     /// <summary>Reads the addresses. A header, empty lines and lines that start with '#' are skipped.</summary>
     /// <exception cref="ImportException">The file is missing, empty or too large, or a line has no address.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -22,7 +24,7 @@ public static class BorrowerFile
 
         var accounts = new HashSet<Address>();
         var invalidLines = new List<int>();
-        var cells = File.ReadLines(path).Select(line => line.Split(',', 2)[0].Trim().Trim('"')).Index()
+        var cells = File.ReadLines(path).Select(line => line.Split(Delimiters, 2)[0].Trim().Trim('"')).Index()
             .Where(cell => cell.Item is not ("" or ['#', ..]));
         foreach (var (position, (index, text)) in cells.Index())
         {

@@ -29,8 +29,7 @@ public sealed class ColumnFile : IDisposable
     private IEnumerator<SourceRow>? _rows;
     private IReadOnlyList<string> _headers = [];
     private Dictionary<FileColumn, int> _indices = [];
-    private Lazy<bool> _hasDecimalPoint = new(value: true);
-    private Lazy<HashSet<int>> _groupedColumns = new(() => []);
+    private Lazy<NumberNotation> _notation = new(() => new(prefersPoint: true));
     private SourceRow _row;
     private int _rowCount;
     private bool _isUnreadable;
@@ -165,14 +164,7 @@ public sealed class ColumnFile : IDisposable
     public double? Number(FileColumn column, double? ifEmpty = null)
     {
         var text = Text(column);
-        bool SeemsGrouped() => text.EndsWith('0') && _groupedColumns.Value.Contains(_indices[column]);
-        if (!PriceText.IsAmbiguous(text) || (_hasDecimalPoint.Value && !SeemsGrouped()))
-        {
-            return Parse(column, text, ifEmpty);
-        }
-
-        return Invalid(column, "NOT_A_NUMBER", "that is ambiguous, because the point can be a thousands separator; "
-            + $"write {text.Replace(".", "", StringComparison.Ordinal)} if it is one, and {text}0 if it is not");
+        return PriceText.IsAmbiguous(text) ? ParseSeparators(column, text) : Parse(column, text, ifEmpty);
     }
 
     /// <summary>Returns a number that is at least 0, or reports an error and returns null.</summary>
@@ -251,13 +243,9 @@ public sealed class ColumnFile : IDisposable
         _headers = header.Headers;
         _indices = header.Match(columns) ?? [];
 
-        if (!source.PrefersDecimalPoint)
+        if (source is CsvRows)
         {
-            _hasDecimalPoint = new(() => ShowsDecimalPoint(resolved));
-        }
-        else if (source is CsvRows)
-        {
-            _groupedColumns = new(() => FindGroupedColumns(resolved));
+            _notation = new(() => ReadNotation(resolved, source.PrefersDecimalPoint));
         }
 
         // A file without the expected columns may be another file that contains secrets.
@@ -269,64 +257,21 @@ public sealed class ColumnFile : IDisposable
         return !HasErrors;
     }
 
-    /// <summary>Reads the file again to see whether a known column has a number that needs a decimal point, while no
-    /// column has one that needs a decimal comma.</summary>
-    private bool ShowsDecimalPoint(string path)
+    /// <summary>Reads the file again. Only a number with a comma or an ambiguous point requires this.</summary>
+    private NumberNotation ReadNotation(string path, bool prefersPoint)
     {
+        var notation = new NumberNotation(prefersPoint);
         try
         {
             using var stream = PriceFile.Open(path, Name);
-            var cells = new CsvRows(Name, stream).ReadRows().Skip(1).SelectMany(row => row.ToArray().Index());
-            var hasPoint = false;
-            foreach (var (index, text) in cells.Where(cell => cell.Item.AsSpan().ContainsAny('.', ',')))
-            {
-                var mark = PriceText.FindDecimalMark(text.TrimEnd('%'));
-                if (mark == ',')
-                {
-                    return false;
-                }
-
-                hasPoint |= mark == '.' && _indices.ContainsValue(index);
-            }
-
-            return hasPoint;
+            notation.Examine(new CsvRows(Name, stream).ReadRows().Skip(1), _indices.Values);
         }
         catch (Exception e) when (IsFileError(e))
         {
-            // The main pass reports the error when it reaches it.
-            return false;
+            // The main pass reports the error when it reaches it. The rows before it have given their evidence.
         }
-    }
 
-    /// <summary>Reads the file again to find the columns with a whole number such as 950, unless a number needs a
-    /// decimal point. A program that pads 60 to 60.000 would have written 950.000.</summary>
-    private HashSet<int> FindGroupedColumns(string path)
-    {
-        try
-        {
-            using var stream = PriceFile.Open(path, Name);
-            var cells = new CsvRows(Name, stream).ReadRows().Skip(1).SelectMany(row => row.ToArray().Index());
-            var small = new HashSet<int>();
-            var ungrouped = new HashSet<int>();
-            foreach (var (index, text) in cells.Where(cell => _indices.ContainsValue(cell.Index)))
-            {
-                if (text is [not '0', ..] && text.All(char.IsAsciiDigit))
-                {
-                    (text.Length > 3 ? ungrouped : small).Add(index);
-                }
-                else if (PriceText.FindDecimalMark(text.TrimEnd('%')) == '.')
-                {
-                    return [];
-                }
-            }
-
-            return [.. small.Except(ungrouped)];
-        }
-        catch (Exception e) when (IsFileError(e))
-        {
-            // The main pass reports the error when it reaches it.
-            return [];
-        }
+        return notation;
     }
 
     private bool IsOverLimit()
@@ -353,12 +298,45 @@ public sealed class ColumnFile : IDisposable
             return ifEmpty ?? Missing<double?>(column);
         }
 
-        // Adding 0 turns -0 into 0.
-        return double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
-            && double.IsFinite(value)
-            ? value + 0.0
-            : Invalid(column, "NOT_A_NUMBER", "write a finite number with a decimal point and no separators or units");
+        var isPlain = double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value);
+        return isPlain ? RequireFinite(column, value) : ParseSeparators(column, text.Trim());
     }
+
+    /// <summary>Parses a number whose value depends on the decimal mark of the file.</summary>
+    private double? ParseSeparators(FileColumn column, string text)
+    {
+        // A currency sign is refused, because the column may have another unit.
+        var (withPoint, withComma) = text is [(>= '0' and <= '9') or '-' or '+', ..]
+            ? (PriceText.Parse(text, '.'), PriceText.Parse(text, ','))
+            : default;
+        if (Nullable.Equals(withPoint, withComma))
+        {
+            return RequireFinite(column, withPoint);
+        }
+
+        var hasTwoValues = withPoint.HasValue && withComma.HasValue;
+        var notation = _notation.Value;
+        var value = (hasTwoValues ? notation.ChooseMark(text, _indices[column]) : notation.FindDecimalMark()) switch
+        {
+            '.' => withPoint,
+            ',' => withComma,
+            _ => null,
+        };
+        if (value.HasValue)
+        {
+            return RequireFinite(column, value);
+        }
+
+        var whole = string.Concat(text.Where(character => character is not ('.' or ',')));
+        return Invalid(column, "NOT_A_NUMBER", hasTwoValues
+            ? $"that is ambiguous; write {whole} if its mark is a thousands separator, and {text}0 if it is not"
+            : "write all numbers of the file with the same decimal mark, and without thousands separators");
+    }
+
+    // Adding 0 turns -0 into 0.
+    private double? RequireFinite(FileColumn column, double? number) => number is { } value && double.IsFinite(value)
+        ? value + 0.0
+        : Invalid(column, "NOT_A_NUMBER", "write a finite number without a unit, such as 1500 or 0.25");
 
     private T? Missing<T>(FileColumn column)
     {
@@ -371,6 +349,6 @@ public sealed class ColumnFile : IDisposable
         HasLostRows = true;
         var prefix = Name + ": ";
         var message = e.Message.StartsWith(prefix, StringComparison.Ordinal) ? e.Message[prefix.Length..] : e.Message;
-        _problems.Add(Name, Math.Max(1, Line), 1, "UNREADABLE_FILE", message);
+        _problems.Add(Name, (e as PriceFileException)?.Line ?? Math.Max(1, Line), 1, "UNREADABLE_FILE", message);
     }
 }

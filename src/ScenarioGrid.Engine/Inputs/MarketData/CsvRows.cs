@@ -4,8 +4,9 @@ using ScenarioGrid.Engine.Diagnostics;
 namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>The rows of a text file whose cells are separated by semicolons, tabs, commas or vertical bars.</summary>
-/// <remarks>The encoding is UTF-8 unless a byte order mark states otherwise. Blank lines are skipped, as are
-/// comments, URLs and titles before the first row. A quoted cell may contain the delimiter but no line break.</remarks>
+/// <remarks>The encoding is UTF-8 unless a byte order mark states otherwise. Blank lines and rows of empty cells are
+/// skipped, as are comments, URLs and titles before the first row. A quoted cell may contain the delimiter but no line
+/// break.</remarks>
 /// <param name="file">The file's name for messages.</param>
 /// <param name="stream">The content, which must be seekable.</param>
 internal sealed class CsvRows(string file, Stream stream) : IRowSource
@@ -36,9 +37,20 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
                 continue;
             }
 
-            hasBegun = true;
             var cells = Split(line, _delimiter!.Value);
-            yield return new SourceRow(number, cells.Count, column => Unquote(line.AsSpan(cells[column])));
+            if (IsCleared(line, cells))
+            {
+                continue;
+            }
+
+            // The decoder replaces every invalid byte with this character, so different names could become equal.
+            if (line.Contains('\ufffd', StringComparison.Ordinal))
+            {
+                throw CreateError(number, "is not valid UTF-8; in a spreadsheet, save the file as \"CSV UTF-8\"");
+            }
+
+            hasBegun = true;
+            yield return new SourceRow(number, cells.Count, column => Trim(line.AsSpan(cells[column])).ToString());
         }
     }
 
@@ -119,13 +131,30 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
 
             if (length == buffer.Length)
             {
-                throw new PriceFileException($"{file}: line {number} has more than {MaxLineLength} characters");
+                throw CreateError(number, $"has more than {MaxLineLength} characters");
             }
 
             buffer[length++] = (char)next;
         }
 
         return length == 0 ? null : new string(buffer, 0, length);
+    }
+
+    private PriceFileException CreateError(int line, string problem) =>
+        new($"{file}: line {line} {problem}") { Line = line };
+
+    /// <summary>Returns whether a row has only delimiters, as a spreadsheet writes a row that was cleared.</summary>
+    private static bool IsCleared(string line, List<Range> cells)
+    {
+        foreach (var cell in cells)
+        {
+            if (!Trim(line.AsSpan(cell)).IsEmpty)
+            {
+                return false;
+            }
+        }
+
+        return true;
     }
 
     private static List<Range> Split(string line, char delimiter)
@@ -150,5 +179,5 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
         return cells;
     }
 
-    private static string Unquote(ReadOnlySpan<char> cell) => cell.Trim().Trim('"').Trim().ToString();
+    private static ReadOnlySpan<char> Trim(ReadOnlySpan<char> cell) => cell.Trim().Trim('"').Trim();
 }

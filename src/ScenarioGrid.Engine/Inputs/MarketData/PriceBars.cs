@@ -20,7 +20,11 @@ public readonly record struct PriceBar(int Row, double Time, double Open, double
 /// <summary>
 /// The error for a price file that cannot be used. Its message gives the location, the cause and the fix.
 /// </summary>
-public sealed class PriceFileException(string message) : Exception(message);
+public sealed class PriceFileException(string message) : Exception(message)
+{
+    /// <summary>The line that cannot be read as text, or null for any other error.</summary>
+    public int? Line { get; init; }
+}
 
 /// <summary>The validated rows of a price file: positive prices in order of time on one grid, possibly with gaps.
 /// </summary>

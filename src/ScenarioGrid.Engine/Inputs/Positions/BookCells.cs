@@ -1,4 +1,3 @@
-using System.Globalization;
 using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Engine.Inputs.Positions;
@@ -30,7 +29,7 @@ internal static class BookCells
     /// <remarks>Aave and Compound store 1 plus the bonus. A value of 1 or more is therefore taken for a mistake.
     /// </remarks>
     public static double? ReadBonus(this ColumnFile file, FileColumn column) =>
-        double.TryParse(file.Text(column), CultureInfo.InvariantCulture, out var bonus) && bonus >= 1
+        Amount.Parse(file.Text(column).Replace(',', '.')) >= 1
             ? file.Invalid(column, "OUT_OF_RANGE", "write a bonus of 5 % as 0.05, not as 5, 1.05 or 10500")
             : file.Fraction(column);
 
