@@ -24,7 +24,7 @@ public sealed class EventReader
     private static readonly PositionFileOptions BookOptions = new() { AcceptUnderwater = true };
     private static readonly TimeFormat[] TimeFormats = [TimeFormat.Iso(), .. TimeFormat.Candidates("unix-s")];
     private static readonly FileColumn Time = new("time", "timestamp");
-    private static readonly FileColumn Account = new("account", "user");
+    private static readonly FileColumn Account = new("account", "user") { IsIdentifier = true };
     private static readonly FileColumn Collateral = new("collateral") { IsOptional = true };
     private static readonly FileColumn Debt = new("debt");
     private static readonly FileColumn CollateralChange = new("collateralChange");

@@ -69,7 +69,8 @@ internal sealed class CampaignLifecycle(
     public async Task AdvanceAsync()
     {
         // The cause of a failure may be a wrong cell, which its replica will reveal.
-        if (_audit is { IsFaulted: true } && ledger.ShardsWithWork.All(shard => shard.IsCase))
+        static bool BelongsToSweep(OpenShard shard) => !shard.IsCase || shard.IsRangeOfCell;
+        if (_audit is { IsFaulted: true } && !ledger.ShardsWithWork.Any(BelongsToSweep))
         {
             await HandleFailureAsync(_audit.Exception.GetBaseException());
             _audit = null;

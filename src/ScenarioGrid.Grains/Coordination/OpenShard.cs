@@ -18,6 +18,9 @@ internal sealed class OpenShard(long number, ShardRecord record)
     /// <summary>True if the shard's only task is a case, or a range of its paths.</summary>
     public bool IsCase => number < 0;
 
+    /// <summary>True if the shard's only task is a range of a divided cell.</summary>
+    public bool IsRangeOfCell => Case is { IsRange: true, Step: TaskProgress.Sweep };
+
     /// <summary>The case, or null for cells and for a case that this coordinator has not asked for yet.</summary>
     public CaseTask? Case { get; set; }
 

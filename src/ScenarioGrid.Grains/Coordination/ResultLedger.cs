@@ -80,7 +80,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>Returns a shard that is open.</summary>
     public OpenShard this[long shard] => _open[shard];
 
-    /// <summary>Reads the speed, the division and the unverified ranges that earlier coordinators have left.</summary>
+    /// <summary>Reads the speed, the division and the ranges of cells that earlier coordinators have left.</summary>
     public async Task RestoreAsync()
     {
         var microseconds = writer.GetCounter(CounterNames.MicrosecondsPrefix + TaskProgress.Sweep);
@@ -309,13 +309,13 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         writer.Count(CounterNames.MicrosecondsPrefix + phase, (long)(outcome.Seconds * 1e6));
     }
 
-    /// <summary>Stores the request of an unverified range. Nobody asks for it again once its cell is joined.</summary>
+    /// <summary>Stores the request of a cell's range. Nobody asks for it again once the cell is joined, but it may
+    /// still be verified or disputed.</summary>
     private void KeepForReplica(OpenShard shard)
     {
-        var isOpen = shard.Record.Unverified.Count > 0 || shard.Record.Verification.Disputed > 0;
-        if (isOpen && shard.Case is { IsRange: true, Step: TaskProgress.Sweep } range)
+        if (shard.IsRangeOfCell)
         {
-            writer.Add(new StoreEffect.Include(StoreKeys.Replicas(_id), range.Request));
+            writer.Add(new StoreEffect.Include(StoreKeys.Replicas(_id), shard.Case!.Request));
         }
     }
 

@@ -65,7 +65,7 @@ public static class StoreKeys
     /// <summary>List of the divided cells, and of the size of the ranges into which each case was divided.</summary>
     public static string Division(string id) => $"c/{id}/division";
 
-    /// <summary>Set of the requests of those ranges of divided cells that have awaited a replica.</summary>
+    /// <summary>Set of the requests of the ranges of divided cells, which a replica may need.</summary>
     public static string Replicas(string id) => $"c/{id}/replicas";
 
     /// <summary>The values of a cell's paths, until the decision is made.</summary>

@@ -74,6 +74,7 @@ public sealed class LenderImportTests
     [InlineData("account\n\n0x0000000000000000000000000000000000000001\nalice\n", ":4")]
     [InlineData("0x87870Bca3F3fD6335C3F4ce8392D69350B4fA4e2", ":1")]
     [InlineData("account\n", "0 addresses")]
+    [InlineData("\t0x12\n", ":1")]
     [InlineData("account;debt\n0x0000000000000000000000000000000000000001;0,5\n;\n0x12;1\n;\n", "list:4: ")]
     public void An_invalid_list_of_borrowers_is_rejected_with_the_line(string text, string expected)
     {

@@ -264,7 +264,7 @@ public sealed class ColumnFile : IDisposable
         try
         {
             using var stream = PriceFile.Open(path, Name);
-            notation.Examine(new CsvRows(Name, stream).ReadRows().Skip(1), _indices.Values);
+            notation.Examine(new CsvRows(Name, stream).ReadRows().Skip(1), _indices);
         }
         catch (Exception e) when (IsFileError(e))
         {

@@ -46,7 +46,8 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
             // The decoder replaces every invalid byte with this character, so different names could become equal.
             if (line.Contains('\ufffd', StringComparison.Ordinal))
             {
-                throw CreateError(number, "is not valid UTF-8; in a spreadsheet, save the file as \"CSV UTF-8\"");
+                throw CreateError(number, "is not valid UTF-8, or has a damaged character (U+FFFD); save the file as "
+                    + "\"CSV UTF-8\", and correct any such character");
             }
 
             hasBegun = true;

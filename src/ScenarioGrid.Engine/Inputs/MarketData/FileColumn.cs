@@ -12,6 +12,9 @@ public sealed class FileColumn(string name, params string[] aliases)
     /// <summary>Whether a file may lack the column.</summary>
     public bool IsOptional { get; init; }
 
+    /// <summary>Whether the cells are identifiers, which say nothing about the decimal mark of the file.</summary>
+    public bool IsIdentifier { get; init; }
+
     /// <summary>The standard header and its aliases.</summary>
     internal IEnumerable<string> Headers => aliases.Prepend(name);
 }

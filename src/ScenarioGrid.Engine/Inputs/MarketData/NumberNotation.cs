@@ -12,9 +12,12 @@ internal sealed class NumberNotation(bool prefersPoint)
     private readonly HashSet<int> _columnsWithLargeIntegers = [];
 
     /// <summary>Collects the evidence of the rows below the header.</summary>
-    public void Examine(IEnumerable<SourceRow> rows, IReadOnlyCollection<int> readColumns)
+    public void Examine(IEnumerable<SourceRow> rows, IReadOnlyDictionary<FileColumn, int> indices)
     {
-        foreach (var (column, text) in rows.SelectMany(row => row.ToArray().Index()))
+        var readColumns = indices.Values.ToHashSet();
+        var identifiers = indices.Where(entry => entry.Key.IsIdentifier).Select(entry => entry.Value).ToHashSet();
+        var cells = rows.SelectMany(row => row.ToArray().Index());
+        foreach (var (column, text) in cells.Where(cell => !identifiers.Contains(cell.Index)))
         {
             var isRead = readColumns.Contains(column);
             if (text is [not '0', ..] && text.All(char.IsAsciiDigit))

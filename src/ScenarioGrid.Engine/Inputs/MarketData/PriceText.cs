@@ -56,7 +56,7 @@ internal static partial class PriceText
     [GeneratedRegex(@"^[-+]?[1-9]\d{0,2}\.\d{3}$")]
     private static partial Regex OneGroup();
 
-    [GeneratedRegex(@"^-?[1-9]\d{0,2}([,'\s]\d{3})+(\.\d+)?$")]
+    [GeneratedRegex(@"^[-+]?[1-9]\d{0,2}([,'\s]\d{3})+(\.\d+)?$")]
     private static partial Regex Grouped();
 
     [GeneratedRegex(@"[,'\s]")]

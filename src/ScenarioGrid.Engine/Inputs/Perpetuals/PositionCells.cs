@@ -45,7 +45,7 @@ internal sealed class PositionCells(ColumnFile file)
     private bool _isNotionalInCoins;
 
     public static FileColumn Account { get; } =
-        new("account", "user", "trader", "address", "wallet") { IsOptional = true };
+        new("account", "user", "trader", "address", "wallet") { IsOptional = true, IsIdentifier = true };
 
     public static FileColumn Size { get; } = new("size", "szi", "sizeInTokens", "positionAmt") { IsOptional = true };
 

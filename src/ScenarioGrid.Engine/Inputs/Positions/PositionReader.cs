@@ -9,7 +9,9 @@ namespace ScenarioGrid.Engine.Inputs.Positions;
 internal sealed class PositionReader(
     ColumnFile file, AssetList assets, IReadOnlyList<BookMode> modes, DiagnosticBag problems)
 {
-    private static readonly FileColumn Account = new("account", "accountId", "user", "wallet", "borrower");
+    private static readonly FileColumn Account =
+        new("account", "accountId", "user", "wallet", "borrower") { IsIdentifier = true };
+
     private static readonly FileColumn Asset = new("asset", "symbol");
     private static readonly FileColumn Supplied = new("supplied") { IsOptional = true };
     private static readonly FileColumn Borrowed = new("borrowed") { IsOptional = true };

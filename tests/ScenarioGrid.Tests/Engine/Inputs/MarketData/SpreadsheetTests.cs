@@ -41,6 +41,13 @@ public sealed class SpreadsheetTests : IDisposable
     }
 
     [Fact]
+    public void The_name_of_an_account_does_not_settle_the_decimal_mark()
+    {
+        Assert.Null(ReadBook("account;asset;supplied;borrowed\n1001.01;WETH;1,250;0", Encoding.UTF8));
+        Assert.Equal("NOT_A_NUMBER", Assert.Single(_problems.Sorted()).Code);
+    }
+
+    [Fact]
     public void A_price_file_in_a_code_page_is_refused()
     {
         var path = Write("p.csv", "date;close\n20230101;\u00a31\n20230102;\u00a32\n20230103;\u00a33", Encoding.Latin1);
@@ -66,6 +73,8 @@ public sealed class SpreadsheetTests : IDisposable
     [InlineData("\"1,234\",7", null)]
     [InlineData("0,5;0.5", null)]
     [InlineData("\"0,5\",0.5", null)]
+    [InlineData("\"+1,250\",7", null)]
+    [InlineData("+1.250,7", 1.25)]
     [InlineData("$5;7", null)]
     [InlineData("1,5e999;7", null)]
     public void A_mark_is_read_only_if_the_file_settles_its_meaning(string row, double? expected)
