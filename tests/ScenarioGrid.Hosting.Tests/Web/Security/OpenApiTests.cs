@@ -73,7 +73,7 @@ public class OpenApiTests
         var post = document.RootElement.GetProperty("paths").GetProperty("/api/v1/campaigns").GetProperty("post");
         Assert.True(post.GetProperty("requestBody").GetProperty("content").TryGetProperty("application/yaml", out _));
         Assert.Equal(
-            ["blockPaths", "priority", "id", "partitioned", "followUp"],
+            ["blockPaths", "priority", "id", "partitioned", "followUp", "map"],
             post.GetProperty("parameters").EnumerateArray().Select(p => p.GetProperty("name").GetString()));
     }
 }
