@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Memo;

@@ -39,7 +39,7 @@ internal sealed class LimitReader(ReportData data)
             var isCut = !Limits[limit].IsExact && Horizon.CutsLimit(cell.Index, limit);
             bool Grows(Reading reading) =>
                 later.Exists(end => end.StressCase == reading.StressCase && end.Headroom < reading.Headroom);
-            var stated = all.Select(reading => isCut || Grows(reading) ? HorizonCut.ToBound(reading) : reading);
+            var stated = all.Select(reading => isCut || Grows(reading) ? ToBound(reading) : reading);
             return [.. stated.Concat(checks).Select(WithholdPass)];
         }
 
@@ -197,4 +197,8 @@ internal sealed class LimitReader(ReportData data)
             yield return Create(varied.Value, ReadingSource.Assumptions, varied.StressCase);
         }
     }
+
+    /// <summary>Turns a figure into a bound, which cannot pass.</summary>
+    private static Reading ToBound(Reading reading) =>
+        reading with { IsPartial = true, Mark = reading.Mark == Verdict.Pass ? null : reading.Mark };
 }

@@ -1,8 +1,6 @@
 using ScenarioGrid.Analysis.Checks;
-using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Summary;
 
-namespace ScenarioGrid.Reporting.Overview;
+namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>The figures that are only bounds, because a check saw losses grow after the horizon.</summary>
 /// <remarks>The check completes only limits, and only in the configurations that it examines.</remarks>
@@ -35,10 +33,6 @@ internal sealed class HorizonCut
 
     /// <summary>The sign that precedes a loss in the scenario. It is empty unless that is cut off.</summary>
     public string Sign => CutsScenario ? "≥ " : "";
-
-    /// <summary>Turns a figure into a bound, which cannot pass.</summary>
-    public static Reading ToBound(Reading reading) =>
-        reading with { IsPartial = true, Mark = reading.Mark == Verdict.Pass ? null : reading.Mark };
 
     /// <summary>Returns true if a limit may grow, and the check did not complete it in a configuration.</summary>
     public bool CutsLimit(long cell, int limit) => _rows.Contains(cell)
