@@ -1,8 +1,7 @@
-# A single-machine cluster of Redis and three silos. Start it with deploy/up.sh, which first creates these files:
+# A single-machine cluster of Redis and three silos, with its pages at http://localhost:8080. It needs only Docker:
 #
-#   deploy/secrets/redis-password   the Redis password, at least 32 characters
-#   deploy/secrets/tokens/tokens    the users of the HTTP API, one line from `scenariogrid token new` each
-#   deploy/secrets/connections      the RPC endpoints and webhook targets of monitors; it may be empty
+#   docker compose up --detach --wait
+#   docker compose run --rm -T secrets token    prints the token with which you log in
 #
 # Only the HTTP ports of the silos are published, and only on the loopback interface. Redis and the traffic between
 # silos use an internal network with no external access.
@@ -11,19 +10,19 @@ name: scenariogrid
 x-silo-settings: &silo-settings
   SCENARIOGRID_REDIS: redis:6379
   SCENARIOGRID_REDIS_USER: scenariogrid
-  SCENARIOGRID_REDIS_PASSWORD_FILE: /run/secrets/redis-password
+  SCENARIOGRID_REDIS_PASSWORD_FILE: /run/secrets/redis/password
   SCENARIOGRID_REDIS_TLS: "false"
   SCENARIOGRID_CLUSTER_ID: scenariogrid
   SCENARIOGRID_SERVICE_ID: scenariogrid
   SCENARIOGRID_SILO_PORT: "11111"
   SCENARIOGRID_GATEWAY_PORT: "30000"
   SCENARIOGRID_HTTP: http://0.0.0.0:8080
-  SCENARIOGRID_TOKENS_FILE: /etc/scenariogrid/tokens
+  SCENARIOGRID_TOKENS_FILE: /run/secrets/silo/tokens
   # Comma-separated host names that the HTTP server accepts. Set this when the silos are behind a TLS proxy.
   SCENARIOGRID_HOSTS: ${SCENARIOGRID_HOSTS:-localhost}
   # The address or network from which that proxy connects.
   SCENARIOGRID_TRUSTED_PROXIES: ${SCENARIOGRID_TRUSTED_PROXIES:-}
-  SCENARIOGRID_CONNECTIONS_FILE: /run/secrets/connections
+  SCENARIOGRID_CONNECTIONS_FILE: /run/secrets/silo/connections
   # The URL at which users open the pages, for links in alerts.
   SCENARIOGRID_PUBLIC_URL: ${SCENARIOGRID_PUBLIC_URL:-}
 
@@ -48,9 +47,9 @@ x-silo: &silo
   mem_limit: 1g
   memswap_limit: 1g
   pids_limit: 256
-  secrets: [redis-password, connections]
-  # Mount the folder, because a mounted file is not updated when an editor replaces it.
-  volumes: ["./deploy/secrets/tokens:/etc/scenariogrid:ro"]
+  volumes:
+    - redis-secrets:/run/secrets/redis:ro
+    - silo-secrets:/run/secrets/silo:ro
   depends_on:
     redis: {condition: service_healthy}
   # The liveness endpoint checks that the silo is making progress. The image has no shell, so the silo executable sends
@@ -65,24 +64,47 @@ x-silo: &silo
   stop_grace_period: 30s
 
 services:
+  # Creates the missing secrets and exits. They are in volumes, whose file modes are the same on every host.
+  secrets:
+    <<: *hardened
+    image: &redis-image redis:7.2.11-alpine
+    restart: "no"
+    # Root owns a new volume. It has no capabilities and no network here.
+    user: "0:0"
+    network_mode: none
+    entrypoint: [sh, /etc/secrets.sh]
+    working_dir: /run/secrets/silo
+    # The image would create an anonymous volume for this folder.
+    tmpfs: ["/data:size=1m,noexec,nosuid,nodev"]
+    cpus: 1
+    mem_limit: 64m
+    memswap_limit: 64m
+    pids_limit: 16
+    volumes:
+      - ./deploy/secrets.sh:/etc/secrets.sh:ro
+      - redis-secrets:/run/secrets/redis
+      - silo-secrets:/run/secrets/silo
+
   redis:
     <<: *hardened
-    image: redis:7.2.11-alpine
+    image: *redis-image
     user: "999:1000"
-    entrypoint: [sh, /etc/redis/start.sh, /run/secrets/redis-password, /data, /tmp]
+    entrypoint: [sh, /etc/redis/start.sh, /run/secrets/redis/password, /data, /tmp]
     tmpfs: ["/tmp:mode=1777,size=1m,noexec,nosuid,nodev"]
     # The memory is twice the maxmemory of redis.conf, because rewriting the append-only file may copy every page.
     cpus: 2
     mem_limit: 3g
     memswap_limit: 3g
     pids_limit: 64
-    secrets: [redis-password]
     volumes:
       - ./deploy/redis:/etc/redis:ro
       - redis-data:/data
+      - redis-secrets:/run/secrets/redis:ro
     networks: [grid]
+    depends_on:
+      secrets: {condition: service_completed_successfully}
     healthcheck:
-      test: [CMD, sh, /etc/redis/health.sh, /run/secrets/redis-password, scenariogrid]
+      test: [CMD, sh, /etc/redis/health.sh, /run/secrets/redis/password, scenariogrid]
       interval: 5s
       timeout: 5s
       retries: 6
@@ -132,11 +154,7 @@ networks:
   # reach RPC endpoints and webhook targets through it.
   front: {}
 
-secrets:
-  redis-password:
-    file: ./deploy/secrets/redis-password
-  connections:
-    file: ./deploy/secrets/connections
-
 volumes:
   redis-data: {}
+  redis-secrets: {}
+  silo-secrets: {}

@@ -79,6 +79,8 @@ install_tools() {
   for tool in "$@"; do
     command -v "$tool" >/dev/null || case $tool in
       node) missing+=(nodejs) ;;
+      ip) missing+=(iproute2) ;;
+      pgrep) missing+=(procps) ;;
       chromium*) missing+=("$tool" fonts-dejavu-core) ;;
       *) missing+=("$tool") ;;
     esac

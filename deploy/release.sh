@@ -64,8 +64,7 @@ compile() {
   step "compiling"
   {
     echo '<Solution>'
-    find src -name '*.csproj' ! -name ScenarioGrid.Garnet.csproj ! -name ScenarioGrid.Silo.csproj \
-      -printf '<Project Path="%p" />\n'
+    find src -name '*.csproj' ! -name ScenarioGrid.Silo.csproj -printf '<Project Path="%p" />\n'
     echo '</Solution>'
   } >release.slnx
   quietly dotnet build release.slnx -c Release -p:RestoreLockedMode=true

@@ -45,13 +45,16 @@ jobs:
           global-json-file: global.json
       - name: Start Redis and three silos in containers
         run: |
-          deploy/up.sh | tee "$RUNNER_TEMP/up.log"
-          sed -n 's/^  export //p' "$RUNNER_TEMP/up.log" >>"$GITHUB_ENV"
+          docker compose up --detach --wait
+          (umask 077 && docker compose run --rm -T secrets token >"$RUNNER_TEMP/token")
       - name: Run a campaign
         timeout-minutes: 15
+        env:
+          SCENARIOGRID_CLUSTER: http://localhost:8080
+          SCENARIOGRID_TOKEN_FILE: ${{ runner.temp }}/token
         run: |
-          ./scenariogrid submit examples/lending/cap-increase.yaml --cluster "$SCENARIOGRID_CLUSTER"
-          ./scenariogrid cluster status --cluster "$SCENARIOGRID_CLUSTER"
+          ./scenariogrid submit examples/whole-systems/balance.yaml
+          ./scenariogrid cluster status
       - name: Print the logs of the containers
         if: ${{ failure() }}
         run: docker compose logs --no-color --tail 200
@@ -76,17 +79,14 @@ jobs:
       - uses: actions/setup-dotnet@67a3573c9a986a3f9c594539f4ab511d57bb3ce9 # v4.3.1
         with:
           global-json-file: global.json
-      - name: Build
-        id: build
-        run: dotnet build -c Release -p:RestoreLockedMode=true
+      - name: Run the README's main command
+        run: dotnet run -c Release --project src/ScenarioGrid.Cli -- run examples/whole-systems/balance.yaml
+      - name: Run the README's tests
+        if: ${{ !cancelled() }}
+        run: dotnet test -c Release
+      - name: Start a cluster without Redis
+        if: ${{ !cancelled() }}
+        run: dotnet test -c Release --no-build tests/ScenarioGrid.Cli.Tests --filter GarnetClusterTests
       - name: Pack, install and use the tool
+        if: ${{ !cancelled() }}
         run: ./tests/packages/installed-tool.ps1
-      - name: Test the models
-        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: dotnet test -c Release --no-build tests/ScenarioGrid.Models.Tests
-      - name: Test the engine, storage and reports
-        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: dotnet test -c Release --no-build tests/ScenarioGrid.Tests
-      - name: Test the command line
-        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: dotnet test -c Release --no-build tests/ScenarioGrid.Cli.Tests

@@ -120,6 +120,7 @@ internal static class ConsoleApp
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
         GridException e => (ExitCode.FromErrorCode(e.Code), $"{e.CodeText}: {e.Message}"),
         OperationCanceledException when isStopped => (ExitCode.Interrupted, null),
+        FileInUseException => (ExitCode.CannotWrite, error.Message),
         IOException or UnauthorizedAccessException => (ExitCode.CannotWrite, $"cannot read or write: {error.Message}"),
         _ => (ExitCode.Internal, $"internal error: {error.GetType().Name}: {error.Message.ReplaceLineEndings(" ")}; "
             + "please report it"),

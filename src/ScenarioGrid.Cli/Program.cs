@@ -1,6 +1,12 @@
 using ScenarioGrid.Cli;
+using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Hosting;
+
+if (GarnetProgram.Matches(args))
+{
+    return GarnetProgram.Run(args);
+}
 
 WideVectors.RestartIfUnused();
 using var encoding = new ConsoleEncoding();

@@ -115,7 +115,11 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
             if (isWanted && !StoredMap.IsSettled(run, outcome)
                 && await AddMapAsync(run, outcome, CreateOptions(stop)) is { Map: not null } mapped)
             {
-                RunWriter.WriteForReaders(run, mapped);
+                foreach (var message in RunWriter.WriteForReaders(run, mapped))
+                {
+                    screen.Warn(message);
+                }
+
                 return mapped;
             }
         }

@@ -1,11 +1,11 @@
 using System.Runtime.InteropServices;
 using Garnet;
 
-// A job store for machines without redis-server: Garnet on a loopback port, with its files in one folder. Garnet adds
-// 90 MB, so it is a separate program that 'cluster up' starts.
-if (args is not ["--port", var port, "--folder", var folder] || !ushort.TryParse(port, out var number) || number == 0)
+// A job store for machines without redis-server: Garnet on a loopback port, with its files in one folder. It is a
+// separate project, so that a build of the CLI does not have to download Garnet's packages.
+if (args is not [var port, var folder, ..] || args.Length > 3 || !ushort.TryParse(port, out var number) || number == 0)
 {
-    Console.Error.WriteLine("usage: ScenarioGrid.Garnet --port PORT --folder FOLDER");
+    Console.Error.WriteLine("usage: ScenarioGrid.Garnet PORT FOLDER [PASSWORD-FILE]");
     return 2;
 }
 
@@ -24,7 +24,8 @@ string[] options =
     "--aof", "true", "--aof-commit-freq", "0", "--aof-commit-wait", "true",
     "--lua", "true", "--lua-transaction-mode", "true", "--minthreads", "64", "--miniothreads", "64", "-q",
 ];
-using var server = new GarnetServer(options);
+string[] access = args is [_, _, var file] ? ["--auth", "Password", "--password", File.ReadAllText(file).Trim()] : [];
+using var server = new GarnetServer([.. options, .. access]);
 server.Start();
 Console.WriteLine($"ready on 127.0.0.1:{port}");
 stopRequested.Wait();

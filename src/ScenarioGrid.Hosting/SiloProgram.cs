@@ -99,12 +99,13 @@ public static class SiloProgram
         }
 
         using var host = SiloHost.Build(settings, catalog, options, redis, features);
-        var stopping = host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+        var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
+        using var stopEvent = OperatingSystem.IsWindows() ? new StopEvent(lifetime.StopApplication) : null;
         try
         {
             await host.StartAsync();
         }
-        catch (Exception) when (stopping.IsCancellationRequested)
+        catch (Exception) when (lifetime.ApplicationStopping.IsCancellationRequested)
         {
             // The silo was stopped before it had joined the cluster. The parts that never started may fail to stop.
             await host.StopAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

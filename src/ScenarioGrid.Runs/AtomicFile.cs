@@ -4,10 +4,18 @@ namespace ScenarioGrid.Runs;
 public static class AtomicFile
 {
     /// <summary>Writes a file that appears under its final name only once it is completely on disk.</summary>
+    /// <exception cref="FileInUseException">Another program has the file open. It is unchanged.</exception>
     /// <exception cref="IOException">
     /// The disk is full or the folder is not writable. The final file is unchanged.
     /// </exception>
-    public static void Write(string path, Action<Stream> write)
+    public static void Write(string path, Action<Stream> write) => Write(path, write, keepsCopy: false, Replace);
+
+    /// <summary>Writes a file for the user. If it is in use, the content is saved beside it under a new name.</summary>
+    /// <exception cref="FileInUseException">Another program has the file open. The message names the copy.</exception>
+    /// <exception cref="IOException">The disk is full or the folder is not writable.</exception>
+    public static void WriteResult(string path, Action<Stream> write) => Write(path, write, keepsCopy: true, Replace);
+
+    internal static void Write(string path, Action<Stream> write, bool keepsCopy, Action<string, string> replace)
     {
         var partial = path + ".partial";
         try
@@ -20,7 +28,15 @@ public static class AtomicFile
                 file.Flush(flushToDisk: true);
             }
 
-            SharingRetry.Run(() => File.Move(partial, path, overwrite: true));
+            try
+            {
+                replace(partial, path);
+            }
+            catch (Exception e) when (SharingRetry.IsInUse(e) && File.Exists(path))
+            {
+                var remedy = keepsCopy ? $", so the result is in {KeepCopy(partial, path)}" : "; close it";
+                throw new FileInUseException($"{path} is read-only or open in another program{remedy}", e);
+            }
         }
         catch (ArgumentOutOfRangeException e)
         {
@@ -33,5 +49,19 @@ public static class AtomicFile
             File.Delete(partial);
             throw;
         }
+    }
+
+    private static void Replace(string partial, string path) =>
+        SharingRetry.Run(() => File.Move(partial, path, overwrite: true));
+
+    /// <summary>Gives the new content the first free name of the form report-2.csv, and returns that name.</summary>
+    private static string KeepCopy(string partial, string path)
+    {
+        var extension = Path.GetExtension(path);
+        var copy = Enumerable.InfiniteSequence(2, 1)
+            .Select(number => FormattableString.Invariant($"{path[..^extension.Length]}-{number}{extension}"))
+            .First(name => !Path.Exists(name));
+        SharingRetry.Run(() => File.Move(partial, copy));
+        return copy;
     }
 }

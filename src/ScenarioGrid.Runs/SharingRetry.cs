@@ -10,6 +10,10 @@ internal static class SharingRetry
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>Returns whether an error is one of those by which Windows reports a file in use.</summary>
+    public static bool IsInUse(Exception error) =>
+        error.HResult == SharingViolation || (error.HResult == AccessDenied && OperatingSystem.IsWindows());
+
     /// <summary>Runs an operation, for up to two seconds on Windows and once on other systems.</summary>
     public static void Run(Action operation) => Run(operation, OperatingSystem.IsWindows() ? MaxAttempts : 1, Interval);
 
@@ -23,7 +27,7 @@ internal static class SharingRetry
                 operation();
                 return;
             }
-            catch (Exception e) when (attempt < attempts && e.HResult is AccessDenied or SharingViolation)
+            catch (Exception e) when (attempt < attempts && IsInUse(e))
             {
                 Thread.Sleep(interval);
             }

@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
@@ -10,7 +11,8 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Cli.Tests;
 
 /// <summary>The code for Windows and Arm that can run on any system.</summary>
-public class PortabilityTests
+[Collection(SmallRun.Collection)]
+public class PortabilityTests(SmallRun run)
 {
     [Fact]
     public void A_reopened_lock_is_held_after_a_failed_and_a_successful_move()
@@ -44,6 +46,39 @@ public class PortabilityTests
 
         Assert.Throws<IOException>(() => SharingRetry.Run(Fail, attempts: 3, TimeSpan.Zero));
         Assert.Equal(expected, attempts);
+    }
+
+    [Fact]
+    public void The_new_content_of_a_result_file_in_use_is_saved_under_a_free_name()
+    {
+        using var folder = new TempFolder();
+        File.WriteAllText(folder["cells.csv"], "open");
+        File.WriteAllText(folder["cells-2.csv"], "other");
+        static void Refuse(string from, string to) => throw new IOException("in use", unchecked((int)0x80070020));
+
+        var error = Assert.Throws<FileInUseException>(
+            () => AtomicFile.Write(folder["cells.csv"], file => file.Write("new"u8), keepsCopy: true, Refuse));
+
+        Assert.Contains(folder["cells-3.csv"], error.Message, StringComparison.Ordinal);
+        var contents = Directory.GetFiles(folder.Path).Order(StringComparer.Ordinal).Select(File.ReadAllText);
+        Assert.Equal(["other", "new", "open"], contents);
+    }
+
+    [SkippableFact]
+    public async Task An_export_to_a_file_that_Excel_holds_gives_one_message_and_keeps_both_versions()
+    {
+        Skip.IfNot(OperatingSystem.IsWindows(), "only Windows refuses to replace an open file");
+        using var folder = new TempFolder();
+        string[] export = ["export", run.Run, "--format", "csv", "--out", folder["cells.csv"]];
+        (await ConsoleRun.RunAsync(export)).Expect(ExitCode.Ok);
+
+        using (File.Open(folder["cells.csv"], FileMode.Open, FileAccess.ReadWrite, FileShare.Read))
+        {
+            var ended = (await ConsoleRun.RunAsync(export)).Expect(ExitCode.CannotWrite);
+            Assert.Contains(folder["cells-2.csv"], Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
+        }
+
+        Assert.Equal(File.ReadAllBytes(folder["cells.csv"]), File.ReadAllBytes(folder["cells-2.csv"]));
     }
 
     [Theory]

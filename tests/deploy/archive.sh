@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # archive.sh ARCHIVE: tests a Linux archive of deploy/release.sh as a user without .NET receives it.
 #
-# It requires curl, jq and redis-server, and Release builds of src/ScenarioGrid.Cli and tests/ScenarioGrid.TestPlugin
+# It requires curl and jq, and Release builds of src/ScenarioGrid.Cli and tests/ScenarioGrid.TestPlugin
 # from the same commit. The archive must have the version and the results of that build, and must load that plug-in.
 set -euo pipefail
 archive=$(realpath "${1:?usage: tests/deploy/archive.sh ARCHIVE}")
@@ -12,18 +12,16 @@ ordinary_cli=$PWD/src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
 plugin=$PWD/tests/ScenarioGrid.TestPlugin/bin/Release/net10.0/ScenarioGrid.TestPlugin.dll
 [ -f "$ordinary_cli" ] || fail "run this first: dotnet build -c Release src/ScenarioGrid.Cli"
 [ -f "$plugin" ] || fail "run this first: dotnet build -c Release tests/ScenarioGrid.TestPlugin"
-redis=$(command -v redis-server) || fail "this test needs redis-server"
 unset "${!SCENARIOGRID_@}"
 
 work=$(realpath "$(mktemp -d)")
 installation="$work/folder with spaces"
-# The PATH contains only the tool and Redis, and DOTNET_ROOT is not set.
+# The PATH contains only the tool, so its cluster uses Garnet, and DOTNET_ROOT is not set.
 without_dotnet=(env -i "HOME=$work/home" "PATH=$work/bin")
 ui=
 
 scenariogrid() { "${without_dotnet[@]}" scenariogrid "$@"; }
 ordinary() { dotnet "$ordinary_cli" "$@"; }
-step() { echo "[${SECONDS}s] $*"; }
 
 clean_up() {
   [ -z "$ui" ] || kill "$ui" 2>/dev/null || true
@@ -58,7 +56,7 @@ get() { curl --fail --silent --show-error --location --noproxy '*' --cookie cook
 step "unpacking"
 mkdir "$installation" "$work/bin" "$work/home" "$work/user"
 tar -xzf "$archive" -C "$installation" --strip-components 1
-ln -s "$installation/scenariogrid" "$redis" "$work/bin"
+ln -s "$installation/scenariogrid" "$work/bin"
 for file in LICENSE THIRD-PARTY.md licences/Microsoft.{NETCore,AspNetCore}.App/THIRD-PARTY-NOTICES.TXT; do
   [ -s "$installation/$file" ] || fail "the archive lacks $file"
 done
@@ -99,8 +97,8 @@ ui=
 step "cluster up, submit and cluster down"
 quietly scenariogrid cluster up --silos 2
 silos=$(jq -er '.silos[].process.pid' .scenariogrid/cluster.json)
-for silo in $silos; do
-  expect_own_runtime "$silo"
+for process in $silos $(jq -er .store.process.pid .scenariogrid/cluster.json); do
+  expect_own_runtime "$process"
 done
 quietly scenariogrid submit "$campaign" --id clustered
 expect_same_results clustered

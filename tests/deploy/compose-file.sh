@@ -17,4 +17,4 @@ warnings=$(docker-compose --file docker-compose.yml config --quiet 2>&1) || fail
 
 expect_rejection pid_limit check_copy 's/pids_limit:/pid_limit:/'
 expect_rejection 'undefined network' check_copy 's/networks: \[grid\]/networks: [missing]/'
-expect_rejection 'undefined secret' check_copy 's/secrets: \[redis-password\]/secrets: [missing]/'
+expect_rejection 'undefined volume' check_copy 's/- silo-secrets:/- missing:/'

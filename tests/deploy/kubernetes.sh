@@ -16,7 +16,6 @@ clean_up() {
   rm -rf "$work"
 }
 trap clean_up EXIT
-step() { echo "[${SECONDS}s] $*"; }
 
 # The empty configuration ensures that no command reaches a cluster of the user's.
 admin() {

@@ -1,5 +1,7 @@
 # Functions shared by the deployment tests.
 
+step() { echo "[${SECONDS}s] $*"; }
+
 fail() {
   echo "FAIL: $*" >&2
   exit 1

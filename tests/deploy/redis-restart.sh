@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks that Redis, configured by deploy/redis, keeps writes made by scripts across a restart and is never reported as
-# healthy after a failed replay of its append-only file.
+# healthy after a failed replay of its append-only file. Also checks the restoring of a snapshot, and short passwords.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 . tests/deploy/lib.sh
@@ -67,5 +67,25 @@ stop KILL
 
 start deploy/redis || fail "Redis did not start with the shipped files again: $(cat "$work/log")"
 [ "$(cli get sg:a)" = before-KILL ] || fail "the failed replay damaged the append-only file"
+! grep -qFf "$work/password" "$work/users.acl" "$work/log" || fail "the password was written in clear text"
+[ "$(stat -c %a "$work/users.acl")" = 600 ] || fail "other users can read the hash of the password"
 stop TERM
-echo "Redis kept its data, and a failed replay was detected"
+
+# Redis wrote a snapshot when it stopped. It must neither be ignored nor replace an append-only file.
+start_in_vain() { sh deploy/redis/start.sh "${1:-$work/password}" "$work/data" "$work" --no-such-option; }
+cp "$work/data/dump.rdb" "$work/data/restore.rdb"
+expect_rejection 'restore.rdb and appendonlydir are both' start_in_vain
+rm -r "$work/data/appendonlydir" "$work/data/restore.rdb"
+expect_rejection 'rename dump.rdb to restore.rdb' start_in_vain
+mv "$work/data/dump.rdb" "$work/data/restore.rdb"
+for attempt in restored restarted; do
+  start deploy/redis || fail "Redis did not start from the snapshot: $(cat "$work/log")"
+  [ "$(cli get sg:a)" = before-KILL ] || fail "the $attempt Redis lacks the data of the snapshot"
+  stop KILL
+done
+
+for password in '' short; do
+  echo "$password" >"$work/weak"
+  expect_rejection 'at least 32' start_in_vain "$work/weak"
+done
+echo "Redis kept its data, detected a failed replay and restored a snapshot"

@@ -67,7 +67,7 @@ internal sealed record ClusterState
         catch (JsonException)
         {
             throw new CommandException(ExitCode.Usage,
-                $"{path} is damaged; stop the cluster's processes (silos, redis-server), then delete it");
+                $"{path} is damaged; stop the cluster's processes (the silos and the store), then delete it");
         }
     }
 
@@ -82,7 +82,7 @@ internal sealed record ClusterState
 /// <summary>The job store of a development cluster.</summary>
 /// <param name="Process">Its process.</param>
 /// <param name="Port">Its port on loopback.</param>
-/// <param name="Program">The name of the program: redis-server or ScenarioGrid.Garnet.</param>
+/// <param name="Program">The name of the program: redis-server or garnet.</param>
 internal sealed record LocalStore(ProcessStamp Process, int Port, string Program);
 
 /// <summary>A silo of a development cluster.</summary>

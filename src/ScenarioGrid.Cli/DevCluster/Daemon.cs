@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
@@ -15,7 +16,8 @@ internal static class Daemon
     {
         try
         {
-            return ProcessStamp.Find(PosixSpawn.Start(log, command)) ?? throw new CommandException(
+            var pid = OperatingSystem.IsWindows() ? WindowsSpawn.Start(log, command) : PosixSpawn.Start(log, command);
+            return ProcessStamp.Find(pid) ?? throw new CommandException(
                 ExitCode.Failed, $"{command[0]} exited immediately: {ReadLastLines(log)}");
         }
         catch (Win32Exception e)
@@ -30,7 +32,7 @@ internal static class Daemon
         const int maxLines = 5;
         try
         {
-            return string.Join('\n', File.ReadLines(log).TakeLast(maxLines).Select(l => $"  {l}"));
+            return string.Join('\n', BoundedFile.ReadLines(log).TakeLast(maxLines).Select(l => $"  {l}"));
         }
         catch (IOException)
         {
@@ -38,7 +40,7 @@ internal static class Daemon
         }
     }
 
-    /// <summary>Sends SIGTERM to processes, and SIGKILL to those that have not exited after a grace period.</summary>
+    /// <summary>Asks processes to shut down, and kills those that have not exited after a grace period.</summary>
     /// <param name="processes">The processes.</param>
     /// <param name="gracePeriod">The grace period.</param>
     /// <returns>The processes that had to be killed.</returns>
@@ -47,14 +49,14 @@ internal static class Daemon
     {
         foreach (var process in processes)
         {
-            process.Signal(ProcessStamp.Terminate);
+            process.RequestStop();
         }
 
         await WaitForExitAsync(processes, gracePeriod);
         var remaining = processes.Where(p => p.IsAlive).ToList();
         foreach (var process in remaining)
         {
-            process.Signal(ProcessStamp.Kill);
+            process.Kill();
         }
 
         await WaitForExitAsync(remaining, gracePeriod);

@@ -34,8 +34,6 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     /// <exception cref="CommandException">A process failed to start.</exception>
     public async Task<ClusterState> UpAsync(int silos, int? port, CancellationToken stop)
     {
-        CommonOptions.Require(!OperatingSystem.IsWindows(),
-            "cluster up needs Linux or macOS; use 'run', which uses every core, or start the cluster in WSL");
         Directory.CreateDirectory(folder);
         using var folderLock = Lock();
         var before = ClusterState.Read(folder);
@@ -123,7 +121,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         var store = before?.Store;
         if (store is null || !store.Process.IsAlive)
         {
-            store = StoreProgram.Start(folder, before?.Store.Port ?? FreePort.Reserve());
+            store = await StoreProgram.StartAsync(folder, before?.Store.Port ?? FreePort.Reserve(), terminal, stop);
             started.Add(store.Process);
         }
 

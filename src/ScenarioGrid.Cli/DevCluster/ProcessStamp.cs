@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
+using ScenarioGrid.Hosting;
 
 namespace ScenarioGrid.Cli.DevCluster;
 
@@ -13,12 +14,7 @@ namespace ScenarioGrid.Cli.DevCluster;
 internal sealed record ProcessStamp(int Pid, string Started)
 {
     private const string BootFile = "/proc/sys/kernel/random/boot_id";
-
-    /// <summary>SIGTERM, which asks a process to shut down.</summary>
-    public const int Terminate = 15;
-
-    /// <summary>SIGKILL, which ends a process immediately.</summary>
-    public const int Kill = 9;
+    private const int Sigterm = 15;
 
     /// <summary>Whether this process is still running.</summary>
     public bool IsAlive => Find(Pid) == this;
@@ -34,12 +30,39 @@ internal sealed record ProcessStamp(int Pid, string Started)
         return OperatingSystem.IsLinux() ? FindOnLinux(pid) : FindOnOtherSystems(pid);
     }
 
-    /// <summary>Sends a signal, unless the process has exited.</summary>
-    public void Signal(int signal)
+    /// <summary>Asks the process to shut down, unless it has exited.</summary>
+    /// <remarks>On Windows only a silo can be asked. A store is killed, which loses no acknowledged write.</remarks>
+    public void RequestStop()
     {
-        if (IsAlive)
+        if (!IsAlive)
         {
-            _ = SendSignal(Pid, signal);
+            return;
+        }
+
+        if (!OperatingSystem.IsWindows())
+        {
+            _ = SendSignal(Pid, Sigterm);
+        }
+        else if (!StopEvent.TrySet(Pid))
+        {
+            Kill();
+        }
+    }
+
+    /// <summary>Ends the process immediately, unless it has exited.</summary>
+    public void Kill()
+    {
+        try
+        {
+            using var process = Process.GetProcessById(Pid);
+            if (IsAlive)
+            {
+                process.Kill();
+            }
+        }
+        catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)
+        {
+            // It has just exited.
         }
     }
 

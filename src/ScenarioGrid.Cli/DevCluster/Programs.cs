@@ -6,8 +6,19 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <summary>Command lines for starting the programs of this build.</summary>
 internal static class Programs
 {
+    /// <summary>The <c>dotnet</c> host of the current runtime, which need not be on the PATH.</summary>
+    public static string DotnetHost
+    {
+        get
+        {
+            // The runtime is in shared/Microsoft.NETCore.App/VERSION below the host.
+            var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
+            var host = Path.GetFullPath($"../../../{name}", RuntimeEnvironment.GetRuntimeDirectory());
+            return File.Exists(host) ? host : name;
+        }
+    }
+
     /// <summary>Whether the runtime is in the CLI's own folder, as it is in a release archive.</summary>
-    /// <remarks>Such a runtime has no <c>dotnet</c> host, and cannot start any other program.</remarks>
     private static bool IsSelfContained =>
         Path.GetDirectoryName(typeof(object).Assembly.Location) == Path.GetDirectoryName(CliAssembly);
 
@@ -15,20 +26,7 @@ internal static class Programs
 
     /// <summary>Returns the command line that starts this CLI.</summary>
     public static IReadOnlyList<string> GetCliCommand() =>
-        IsSelfContained && Environment.ProcessPath is { } executable ? [executable] : GetDotnetCommand(CliAssembly);
-
-    /// <summary>Returns the command line that starts a .NET program, on the current runtime if possible.</summary>
-    public static IReadOnlyList<string> GetDotnetCommand(string dll)
-    {
-        if (IsSelfContained)
-        {
-            return ["dotnet", "exec", dll];
-        }
-
-        // The runtime is in shared/Microsoft.NETCore.App/VERSION below the host, which need not be on the PATH.
-        var host = Path.GetFullPath("../../../dotnet", RuntimeEnvironment.GetRuntimeDirectory());
-        return [File.Exists(host) ? host : "dotnet", "exec", dll];
-    }
+        IsSelfContained && Environment.ProcessPath is { } executable ? [executable] : [DotnetHost, "exec", CliAssembly];
 
     public static string Format(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -18,7 +18,7 @@ internal static class OutputFile
             return;
         }
 
-        AtomicFile.Write(path, write);
+        AtomicFile.WriteResult(path, write);
         Terminal.WriteLine(path);
     }
 }

@@ -8,6 +8,10 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>The paths and commands with which a user continues after a run.</summary>
 internal static class RunHints
 {
+    /// <summary>Returns why a file of a run could not be written, and what to do about it.</summary>
+    public static string DescribeWriteError(Exception error) =>
+        error is FileInUseException ? error.Message : $"cannot write: {error.Message}; free some disk space";
+
     /// <summary>Prints the locations of the report and the forum post, or how to export a large run.</summary>
     public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {

@@ -109,7 +109,7 @@ public static class SnapshotFiles
 
     private static string ComputeHash(string path)
     {
-        using var stream = File.OpenRead(path);
+        using var stream = BoundedFile.OpenShared(path);
         return Convert.ToHexStringLower(SHA256.HashData(stream));
     }
 

@@ -54,6 +54,16 @@ public static class BoundedFile
         return reader.ReadToEnd();
     }
 
+    /// <summary>Returns the lines of a log, or of a file whose size the caller has checked.</summary>
+    public static IEnumerable<string> ReadLines(string path)
+    {
+        using var reader = new StreamReader(OpenShared(path));
+        while (reader.ReadLine() is { } line)
+        {
+            yield return line;
+        }
+    }
+
     /// <summary>Opens a file that another process may be writing, which Windows refuses by default.</summary>
     public static FileStream OpenShared(string path) =>
         new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Rpc;
 
@@ -24,7 +25,8 @@ public static class BorrowerFile
 
         var accounts = new HashSet<Address>();
         var invalidLines = new List<int>();
-        var cells = File.ReadLines(path).Select(line => line.Trim().Split(Delimiters, 2)[0].Trim().Trim('"')).Index()
+        var cells = BoundedFile.ReadLines(path)
+            .Select(line => line.Trim().Split(Delimiters, 2)[0].Trim().Trim('"')).Index()
             .Where(cell => cell.Item is not ("" or ['#', ..]));
         foreach (var (position, (index, text)) in cells.Index())
         {

@@ -100,7 +100,7 @@ public static class ImportFiles
         foreach (var (name, hash) in earlier.Sha256)
         {
             var file = Path.Combine(folder, Path.GetFileName(name));
-            if (File.Exists(file) && ComputeHash(File.ReadAllText(file)) != hash)
+            if (File.Exists(file) && ComputeHash(ReadForUpdate(file)) != hash)
             {
                 throw Invalid($"{file} was edited and would be replaced; move the changes to {Campaign} or to the "
                     + "options of the import, and delete the file");
@@ -126,6 +126,20 @@ public static class ImportFiles
         foreach (var (name, text) in replaced.OrderBy(file => file.Key == Instances))
         {
             WriteFile(folder, name, text);
+        }
+    }
+
+    /// <summary>Reads a file with the right to write, so that one in use stops the update before it begins.</summary>
+    private static string ReadForUpdate(string path)
+    {
+        try
+        {
+            using var reader = new StreamReader(File.Open(path, FileMode.Open, FileAccess.ReadWrite));
+            return reader.ReadToEnd();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new FileInUseException($"{path} is read-only or open in another program; close it", e);
         }
     }
 

@@ -36,13 +36,24 @@ public static class RunWriter
     }
 
     /// <summary>Writes the report and the post again. Only they show the stress map.</summary>
-    public static void WriteForReaders(RunFolder folder, RunOutcome outcome)
+    /// <returns>A message for each file that was in use, and was therefore saved under another name.</returns>
+    public static IReadOnlyList<string> WriteForReaders(RunFolder folder, RunOutcome outcome)
     {
         var data = new ReportData(outcome);
+        var messages = new List<string>();
         foreach (var format in new[] { ReportFormats.Find("html"), ReportFormats.Find("md") })
         {
-            AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
+            try
+            {
+                AtomicFile.WriteResult(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
+            }
+            catch (FileInUseException e)
+            {
+                messages.Add(e.Message);
+            }
         }
+
+        return messages;
     }
 
     private static Task WriteSeriesAsync(Stream to, IReadOnlyList<CellSeries> series)

@@ -123,7 +123,7 @@ public sealed class StarterCampaign
 
     internal static IReadOnlyList<SpecEntry> ReadMarkets(string path, string name, DiagnosticBag problems)
     {
-        using var stream = File.OpenRead(path);
+        using var stream = BoundedFile.OpenShared(path);
         var bytes = new byte[SpecText.MaxBytes + 1];
         var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
         var root = SpecReader.Read(name, bytes.AsSpan(0, length), problems);

@@ -25,7 +25,7 @@ public class ClusterWalkTests
             string[] remote = ["--cluster", address, "--runs", folder["there"]];
             (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. remote, .. Work])).Expect(ExitCode.Ok);
 
-            ClusterState.Read(state)!.Silos[0].Process.Signal(ProcessStamp.Kill);
+            ClusterState.Read(state)!.Silos[0].Process.Kill();
             (await Run(folder, "wait", "small-01", "--timeout", "80s", "--cluster", address)).Expect(ExitCode.Ok);
             var shown = (await Run(folder, ["show", "small-01", .. remote])).Expect(ExitCode.Ok);
             var local = (await Run(folder, ["run", SmallRun.File, "--runs", folder["here"], .. Work])).Expect(

@@ -34,6 +34,20 @@ public class DevClusterManagerTests(SmallRun run)
     }
 
     [Fact]
+    public async Task Up_does_not_start_an_empty_store_beside_the_data_of_a_missing_Redis()
+    {
+        using var folder = new TempFolder();
+        Directory.CreateDirectory(folder["redis-server"]);
+        var variables = new Dictionary<string, string> { ["PATH"] = Path.GetDirectoryName(Programs.DotnetHost)! };
+
+        using var child = CliProcess.StartWith(variables, "cluster", "up", "--dir", folder.Path);
+
+        var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Usage);
+        Assert.Contains("needs redis-server", ended.Error, StringComparison.Ordinal);
+        Assert.Null(ClusterState.Read(folder.Path));
+    }
+
+    [Fact]
     public async Task A_damaged_state_file_is_reported()
     {
         using var folder = new TempFolder();

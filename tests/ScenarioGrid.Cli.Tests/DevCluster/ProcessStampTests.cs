@@ -16,7 +16,7 @@ public class ProcessStampTests
             Assert.True(stamp.IsAlive);
             var older = stamp with { Started = "before" };
             Assert.False(older.IsAlive);
-            older.Signal(ProcessStamp.Kill);
+            older.Kill();
             Assert.False(sleeper.HasExited);
             Assert.Empty(await Daemon.StopAsync([older], TimeSpan.FromSeconds(5)));
             Assert.True(stamp.IsAlive);
@@ -69,6 +69,16 @@ public class ProcessStampTests
 
         Assert.Equal($"{daemon.Pid}", session);
         Assert.Equal(["/dev/null", log, log], streams);
+    }
+
+    [Fact]
+    public void A_command_line_for_Windows_keeps_spaces_quotation_marks_and_backslashes()
+    {
+        var line = WindowsSpawn.FormatCommandLine([@"C:\My files\", "", @"a\""b"]);
+
+        Assert.Equal("""
+            "C:\My files\\" "" "a\\\"b"
+            """, line);
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public partial class ComposeTests
 
     [Fact]
     public void Every_service_is_hardened() =>
-        Violations.AssertNone(Services.SelectMany(s => FindHardeningGaps(s.Value)));
+        Violations.AssertNone(Services.SelectMany(s => FindHardeningGaps(s.Value, isOneOff: s.Key == "secrets")));
 
     [Fact]
     public void The_grace_period_of_a_silo_exceeds_its_drain_time() => Violations.AssertNone(Silos
@@ -27,7 +27,8 @@ public partial class ComposeTests
         Assert.All(Silos, s => Assert.Matches(@"^127\.0\.0\.1:.+:8080$", Assert.Single(s.Value["ports"].Texts)));
         Assert.Equal(3, Silos.SelectMany(s => s.Value["ports"].Texts).Distinct().Count());
         Assert.Empty(Services["redis"]["ports"].Texts);
-        Assert.All(Services, s => Assert.False(s.Value["network_mode"].Exists || s.Value["expose"].Exists, s.Key));
+        Assert.DoesNotContain(Services, s => s.Value["network_mode"].Text is not ("" or "none"));
+        Assert.DoesNotContain(Services, s => s.Value["expose"].Exists);
     }
 
     [Fact]
@@ -49,34 +50,23 @@ public partial class ComposeTests
     }
 
     [Fact]
-    public void The_compose_file_contains_no_secrets()
+    public void The_compose_file_contains_no_secrets() => Violations.AssertNone(Services
+        .SelectMany(s => s.Value["environment"].Entries)
+        .Where(e => SecretWord().IsMatch(e.Key) && !e.Key.EndsWith("_FILE", StringComparison.Ordinal))
+        .Select(e => e.Value.Location));
+
+    [Fact]
+    public void Servers_cannot_change_secrets_and_Redis_sees_only_its_own()
     {
-        Violations.AssertNone(Services.SelectMany(s => s.Value["environment"].Entries
-            .Where(e => SecretWord().IsMatch(e.Key) && !e.Key.EndsWith("_FILE", StringComparison.Ordinal))
-            .Select(e => e.Value.Location)));
-        Assert.All(Compose["secrets"].Entries, s => Assert.StartsWith("./deploy/secrets/", s.Value["file"].Text));
-        Assert.Equal(["redis-password"], Services["redis"]["secrets"].Texts);
-        Assert.All(Silos, s => Assert.Equal(["redis-password", "connections"], s.Value["secrets"].Texts));
-        Assert.All(Silos, s => Assert.Equal(
-            "/run/secrets/redis-password", s.Value["environment"]["SCENARIOGRID_REDIS_PASSWORD_FILE"].Text));
-        Assert.Contains("deploy/secrets/", Repository.Lines(".gitignore"));
+        var mounts = Services.Where(s => s.Key != "secrets").SelectMany(s => s.Value["volumes"].Texts);
+
+        Assert.All(mounts.Where(mount => mount.Contains("secrets")), mount => Assert.EndsWith(":ro", mount));
+        Assert.DoesNotContain(Services["redis"]["volumes"].Texts, mount => mount.StartsWith("silo-secrets"));
     }
 
     [Fact]
     public void Images_are_pinned() => Violations.AssertNone(Services.Select(s => s.Value["image"].Text)
         .Where(i => !SiloContract.IsPinned(i)));
-
-    [Fact]
-    public void Mounted_folders_and_scripts_exist_in_the_repository()
-    {
-        var mounts = Services.SelectMany(s => s.Value["volumes"].Texts)
-            .Where(v => v.StartsWith("./", StringComparison.Ordinal)).Select(v => v[2..].Split(':')[0]);
-        Violations.AssertNone(mounts.Where(m => !m.StartsWith("deploy/secrets/", StringComparison.Ordinal))
-            .Where(m => !Repository.Exists(m)));
-        var redis = Services["redis"];
-        Violations.AssertNone(
-            SiloContract.FindMissingScripts(redis["entrypoint"].Texts.Concat(redis["healthcheck"]["test"].Texts)));
-    }
 
     [Fact]
     public void One_service_builds_the_image_that_all_silos_use()
@@ -88,26 +78,13 @@ public partial class ComposeTests
         Assert.All(Silos, silo => Assert.Equal("never", silo.Value["pull_policy"].Text));
     }
 
-    [Fact]
-    public void The_Redis_user_and_service_id_of_the_silos_match_the_access_control_list()
-    {
-        var users = Repository.Read("deploy/redis/users.acl");
-        Assert.Contains("user default off", users);
-        Assert.All(Silos.Select(s => s.Value["environment"]), e =>
-        {
-            Assert.Matches($"user {e["SCENARIOGRID_REDIS_USER"].Text} on [>#]PASSWORD(_SHA256)? ", users);
-            Assert.Contains($" ~{e["SCENARIOGRID_SERVICE_ID"].Text}/members/", users);
-        });
-        Assert.Contains(Services["redis"]["healthcheck"]["test"].Texts, t => users.Contains($"user {t} on"));
-    }
-
-    private static IEnumerable<string> FindHardeningGaps(YamlValue service)
+    private static IEnumerable<string> FindHardeningGaps(YamlValue service, bool isOneOff)
     {
         var user = service["user"].Text.Split(':');
         var rules = new Dictionary<string, bool>
         {
-            ["user and group are numeric and not root"] = user.Length == 2
-                && user.All(u => int.TryParse(u, out var id) && id > 0),
+            ["a numeric user and group other than root, or no network"] = service["network_mode"].Text == "none"
+                || (user.Length == 2 && user.All(u => int.TryParse(u, out var id) && id > 0)),
             ["read_only"] = service["read_only"].Text == "true",
             ["cap_drop: [ALL]"] = service["cap_drop"].Texts.SequenceEqual(["ALL"]) && !service["cap_add"].Exists,
             ["no-new-privileges"] = service["security_opt"].Texts.SequenceEqual(["no-new-privileges:true"]),
@@ -116,11 +93,11 @@ public partial class ComposeTests
             ["mem_limit without swap"] = service["mem_limit"].Text.Length > 0
                 && service["memswap_limit"].Text == service["mem_limit"].Text,
             ["cpus"] = int.TryParse(service["cpus"].Text, out var cores) && cores > 0,
-            ["tmpfs /tmp with a size limit and noexec"] = service["tmpfs"].Items.Count == 1
+            ["one tmpfs with a size limit and noexec"] = service["tmpfs"].Items.Count == 1
                 && BoundedTmp().IsMatch(service["tmpfs"].Texts.Single()),
-            ["healthcheck"] = new[] { "test", "interval", "timeout", "retries" }
+            ["healthcheck"] = isOneOff || new[] { "test", "interval", "timeout", "retries" }
                 .All(k => service["healthcheck"][k].Exists),
-            ["restart"] = service["restart"].Text == "unless-stopped",
+            ["restart"] = service["restart"].Text == (isOneOff ? "no" : "unless-stopped"),
             ["log size limit"] = service["logging"]["options"]["max-size"].Exists,
         };
         return rules.Where(rule => !rule.Value).Select(rule => $"{service} violates the rule: {rule.Key}");
@@ -128,7 +105,7 @@ public partial class ComposeTests
 
     private static int ParseSeconds(string duration) => int.Parse(duration.TrimEnd('s'));
 
-    [GeneratedRegex("^/tmp:.*size=[0-9]+m,noexec,nosuid,nodev$")]
+    [GeneratedRegex("^/[a-z]+:.*size=[0-9]+m,noexec,nosuid,nodev$")]
     private static partial Regex BoundedTmp();
 
     [GeneratedRegex("PASSWORD|TOKEN|SECRET|KEY", RegexOptions.IgnoreCase)]

@@ -22,7 +22,7 @@ public partial class OperationsTests
     [Fact]
     public void Mentioned_files_exist() =>
         Violations.AssertNone(DeployedFile().Matches(Text).Select(m => m.Value.TrimEnd('.'))
-        .Where(f => !f.StartsWith("deploy/secrets", StringComparison.Ordinal) && !Repository.Exists(f)));
+        .Where(f => !Repository.Exists(f)));
 
     [Fact]
     public void Mentioned_settings_exist() =>

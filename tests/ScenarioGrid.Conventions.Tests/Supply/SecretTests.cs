@@ -14,8 +14,7 @@ public partial class SecretTests
     public void No_file_contains_a_secret()
     {
         var files = Repository.Files("", "").Concat(Repository.Files(".ci", ""))
-            .Where(f => !BinaryExtensions.Contains(Path.GetExtension(f)))
-            .Where(f => !f.StartsWith("deploy/secrets/", StringComparison.Ordinal));
+            .Where(f => !BinaryExtensions.Contains(Path.GetExtension(f)));
         var lines = files.SelectMany(f => Repository.Lines(f).Select((text, i) => (Location: $"{f}:{i + 1}", text)));
         Violations.AssertNone(lines
             .Where(l => Secret().IsMatch(l.text) && !Samples.Any(s => l.text.Contains(s, StringComparison.Ordinal)))

@@ -119,7 +119,7 @@ public sealed class RedisServer : IAsyncLifetime
     }
 
     private ProcessStartInfo Garnet() =>
-        new("dotnet", [StoreProgram, "--port", $"{Port}", "--folder", _folder]);
+        new("dotnet", [StoreProgram, $"{Port}", _folder]);
 
     private string ReadLog() => _isRedis ? File.ReadAllText(Path.Combine(_folder, "server.log")) : "";
 

@@ -194,7 +194,7 @@ internal sealed class ExposureCommand
     {
         if (parsed.GetValue(_html) is { } path)
         {
-            AtomicFile.Write(path, createForVersion(EngineVersion.Compute(parsed.GetCatalog())).Write);
+            AtomicFile.WriteResult(path, createForVersion(EngineVersion.Compute(parsed.GetCatalog())).Write);
             Terminal.WriteError($"charts: {path}");
         }
     }

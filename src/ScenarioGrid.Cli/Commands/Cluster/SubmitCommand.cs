@@ -145,8 +145,7 @@ internal static class SubmitCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.WriteMessage(
-                $"cannot write: {e.Message}; {id} is unaffected; free some disk space, then: scenariogrid show {id}");
+            terminal.WriteMessage($"{RunHints.DescribeWriteError(e)}, then: scenariogrid show {id}");
             return ExitCode.CannotWrite;
         }
     }

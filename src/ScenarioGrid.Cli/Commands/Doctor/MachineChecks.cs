@@ -88,14 +88,14 @@ internal static class MachineChecks
 
     public static Diagnosis CheckJobStore()
     {
-        if (OperatingSystem.IsWindows())
+        if (StoreProgram.FindRedis() is { } path)
         {
-            return Diagnosis.Skip("only 'cluster up' needs one, and it needs Linux or macOS");
+            return Diagnosis.Pass($"found {path}");
         }
 
-        return StoreProgram.Find() is { } path
-            ? Diagnosis.Pass($"found {path}")
-            : Diagnosis.Skip("no redis-server on the PATH; only 'cluster up' needs it", StoreProgram.InstallCommand);
+        return GarnetProgram.IsAvailable
+            ? Diagnosis.Pass("'cluster up' uses the included Garnet")
+            : Diagnosis.Warn("the folder 'store' is missing; only 'cluster up' needs it", "Install the tool again.");
     }
 
     private static string FindExistingPath(string folder)

@@ -25,7 +25,7 @@ internal static class SettingChecks
     public static IReadOnlyList<string> KnownVariables { get; } =
     [
         RunPipeline.MapVariable,
-        CommonOptions.RunsVariable, ClusterOption.Variable, StoreProgram.Variable, Secrets.TokenVariable,
+        CommonOptions.RunsVariable, ClusterOption.Variable, Secrets.TokenVariable,
         Secrets.TokenFileVariable, Secrets.RpcUrlVariable, Secrets.RpcUrlFileVariable,
         .. Setting.All.Select(setting => setting.Environment).Where(HasPrefix),
     ];
@@ -133,7 +133,7 @@ internal static class SettingChecks
         {
             _ = Secrets.ReadRpcEndpoint();
         }
-        else if (name == StoreProgram.Variable || name == Setting.TokensFile.Environment)
+        else if (name == Setting.TokensFile.Environment)
         {
             CommonOptions.Require(File.Exists(value), $"{name} must be the path of an existing file");
         }

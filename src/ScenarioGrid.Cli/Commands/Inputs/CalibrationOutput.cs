@@ -51,7 +51,7 @@ internal sealed class CalibrationOutput
 
         if (file is not null)
         {
-            AtomicFile.Write(file, stream => stream.Write(Encoding.UTF8.GetBytes(yaml)));
+            AtomicFile.WriteResult(file, stream => stream.Write(Encoding.UTF8.GetBytes(yaml)));
         }
 
         Print(parsed, terminal =>

@@ -252,7 +252,7 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
                 : [];
         }
 
-        using var file = isStandardInput ? Console.OpenStandardInput() : System.IO.File.OpenRead(path);
+        using var file = isStandardInput ? Console.OpenStandardInput() : BoundedFile.OpenShared(path);
         var bytes = new byte[SpecText.MaxBytes * 4];
         return bytes[..file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false)];
     }

@@ -120,7 +120,7 @@ internal sealed class BacktestCommand
             {
                 EngineVersion = EngineVersion.Extract(runs.Engine!),
             };
-            AtomicFile.Write(report, page.Write);
+            AtomicFile.WriteResult(report, page.Write);
             terminal.WriteMessage($"report: {report}");
             terminal.WriteMessage($"next: scenariogrid resume {summary.Runs.First().Id}");
             return ExitCode.Ok;

@@ -85,8 +85,7 @@ internal static class RunCommand
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            terminal.WriteMessage(
-                $"cannot write: {e.Message}; free some disk space, then: {RunHints.FormatResumeCommand(folder)}");
+            terminal.WriteMessage($"{RunHints.DescribeWriteError(e)}, then: {RunHints.FormatResumeCommand(folder)}");
             return ExitCode.CannotWrite;
         }
         catch (Exception)

@@ -155,7 +155,7 @@ public class SubmitCommandTests(SmallRun run)
             + $"$SG submit {SmallRun.File} --cluster {cluster.Address} --runs {folder.Path}"))
         {
             var ended = (await child.WaitForExitAsync()).Expect(ExitCode.CannotWrite);
-            Assert.Contains("small-01 is unaffected; free some disk space, then: scenariogrid show small-01",
+            Assert.Contains("free some disk space, then: scenariogrid show small-01",
                 ended.Error,
                 StringComparison.Ordinal);
         }
