@@ -80,6 +80,8 @@ services:
     mem_limit: 64m
     memswap_limit: 64m
     pids_limit: 16
+    # Docker would otherwise log the token that this service prints.
+    logging: {driver: none}
     volumes:
       - ./deploy/secrets.sh:/etc/secrets.sh:ro
       - redis-secrets:/run/secrets/redis

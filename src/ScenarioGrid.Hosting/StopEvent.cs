@@ -13,17 +13,17 @@ public sealed class StopEvent : IDisposable
     internal StopEvent(Action stop) => _wait = ThreadPool.RegisterWaitForSingleObject(
         _event, (_, _) => stop(), state: null, Timeout.Infinite, executeOnlyOnce: true);
 
-    /// <summary>Sets the event of a process. Returns false if that process has none.</summary>
+    /// <summary>Sets the event of a process. Returns false if that process has none, or has higher rights.</summary>
     public static bool TrySet(int processId)
     {
-        if (!EventWaitHandle.TryOpenExisting(GetName(processId), out var handle))
+        try
+        {
+            using var handle = EventWaitHandle.OpenExisting(GetName(processId));
+            return handle.Set();
+        }
+        catch (Exception e) when (e is WaitHandleCannotBeOpenedException or UnauthorizedAccessException)
         {
             return false;
-        }
-
-        using (handle)
-        {
-            return handle.Set();
         }
     }
 

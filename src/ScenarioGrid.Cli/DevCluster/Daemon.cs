@@ -8,6 +8,8 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <summary>Starts and stops background processes that outlive the CLI and its terminal.</summary>
 internal static class Daemon
 {
+    private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(30);
+
     /// <summary>Starts a program in a new session, so that Ctrl-C and closing the terminal do not affect it.</summary>
     /// <param name="log">The file that receives its output.</param>
     /// <param name="command">Program and arguments.</param>
@@ -44,6 +46,7 @@ internal static class Daemon
     /// <param name="processes">The processes.</param>
     /// <param name="gracePeriod">The grace period.</param>
     /// <returns>The processes that had to be killed.</returns>
+    /// <exception cref="CommandException">A process could not be killed.</exception>
     public static async Task<IReadOnlyList<ProcessStamp>> StopAsync(
         IReadOnlyList<ProcessStamp> processes, TimeSpan gracePeriod)
     {
@@ -59,8 +62,11 @@ internal static class Daemon
             process.Kill();
         }
 
-        await WaitForExitAsync(remaining, gracePeriod);
-        return remaining;
+        await WaitForExitAsync(remaining, KillTimeout);
+        return remaining.Find(p => p.IsAlive) is { } survivor
+            ? throw new CommandException(
+                ExitCode.Failed, $"cannot stop process {survivor.Pid}; use the account and rights that started it")
+            : remaining;
     }
 
     private static async Task WaitForExitAsync(IReadOnlyList<ProcessStamp> processes, TimeSpan gracePeriod)

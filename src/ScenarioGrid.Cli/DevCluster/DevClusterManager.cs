@@ -121,7 +121,9 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         var store = before?.Store;
         if (store is null || !store.Process.IsAlive)
         {
-            store = await StoreProgram.StartAsync(folder, before?.Store.Port ?? FreePort.Reserve(), terminal, stop);
+            // Only running silos need the old port. After a reboot, another program may have it.
+            var storePort = before?.Address is null ? FreePort.Reserve() : before.Store.Port;
+            store = await StoreProgram.StartAsync(folder, storePort, terminal, stop);
             started.Add(store.Process);
         }
 

@@ -64,8 +64,9 @@ internal static class GarnetProgram
 
     private static async Task BuildIfOutdatedAsync(string project, Terminal terminal, CancellationToken stop)
     {
+        // The lock file is among the sources, so an upgrade of Garnet counts too.
         var built = File.GetLastWriteTimeUtc(GetBuiltAssembly(project));
-        if (Directory.EnumerateFiles(project, "*.cs*").All(source => File.GetLastWriteTimeUtc(source) <= built))
+        if (Directory.EnumerateFiles(project).All(source => File.GetLastWriteTimeUtc(source) <= built))
         {
             return;
         }

@@ -62,7 +62,7 @@ internal sealed record ProcessStamp(int Pid, string Started)
         }
         catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)
         {
-            // It has just exited.
+            // It has just exited, or it has higher rights. IsAlive tells the caller which.
         }
     }
 

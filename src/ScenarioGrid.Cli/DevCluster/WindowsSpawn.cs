@@ -15,6 +15,7 @@ internal static class WindowsSpawn
     private const int UseStandardHandles = 0x100;
     private const int NewProcessGroup = 0x200;
     private const int ExtendedStartupInfo = 0x80000;
+    private const int BreakAwayFromJob = 0x1000000;
     private const int NoWindow = 0x8000000;
     private const nint HandleListAttribute = 0x20002;
 
@@ -49,7 +50,12 @@ internal static class WindowsSpawn
             };
             var commandLine = (FormatCommandLine(command) + '\0').ToCharArray();
             const int Flags = NoWindow | NewProcessGroup | ExtendedStartupInfo;
-            Check(CreateProcess(0, commandLine, 0, 0, inheritHandles: true, Flags, 0, 0, in startup, out var started));
+            var started = default(ProcessInformation);
+            bool TryStart(int flags) =>
+                CreateProcess(0, commandLine, 0, 0, inheritHandles: true, flags, 0, 0, in startup, out started);
+
+            // A session can be a job that ends its processes when it closes. Not every job lets them leave.
+            Check(TryStart(Flags | BreakAwayFromJob) || TryStart(Flags));
             new SafeProcessHandle(started.Process, ownsHandle: true).Dispose();
             new SafeWaitHandle(started.Thread, ownsHandle: true).Dispose();
             return started.ProcessId;

@@ -98,7 +98,9 @@ public partial class ComposeTests
             ["healthcheck"] = isOneOff || new[] { "test", "interval", "timeout", "retries" }
                 .All(k => service["healthcheck"][k].Exists),
             ["restart"] = service["restart"].Text == (isOneOff ? "no" : "unless-stopped"),
-            ["log size limit"] = service["logging"]["options"]["max-size"].Exists,
+            ["a log with a size limit, or none for secrets"] = isOneOff
+                ? service["logging"]["driver"].Text == "none"
+                : service["logging"]["options"]["max-size"].Exists,
         };
         return rules.Where(rule => !rule.Value).Select(rule => $"{service} violates the rule: {rule.Key}");
     }

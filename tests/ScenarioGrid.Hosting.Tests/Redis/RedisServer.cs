@@ -17,7 +17,6 @@ public sealed class RedisServer : IAsyncLifetime
 
     private readonly string[] _options;
     private readonly bool _isRedis;
-    private readonly string _folder = Directory.CreateTempSubdirectory("scenariogrid-redis-").FullName;
     private Process? _process;
 
     public RedisServer()
@@ -46,6 +45,9 @@ public sealed class RedisServer : IAsyncLifetime
     /// <summary>The loopback port. It stays the same across restarts.</summary>
     public int Port { get; } = FreePort.Reserve();
 
+    /// <summary>The folder of the server's files.</summary>
+    public string Folder { get; } = Directory.CreateTempSubdirectory("scenariogrid-redis-").FullName;
+
     /// <summary>The address in the form host:port.</summary>
     public string Address => $"127.0.0.1:{Port}";
 
@@ -54,7 +56,7 @@ public sealed class RedisServer : IAsyncLifetime
     public Task DisposeAsync()
     {
         Kill();
-        Directory.Delete(_folder, recursive: true);
+        Directory.Delete(Folder, recursive: true);
         return Task.CompletedTask;
     }
 
@@ -109,19 +111,19 @@ public sealed class RedisServer : IAsyncLifetime
     private ProcessStartInfo Redis()
     {
         // A Sentinel requires a configuration file.
-        var configuration = Path.Combine(_folder, "redis.conf");
+        var configuration = Path.Combine(Folder, "redis.conf");
         File.WriteAllText(configuration, "");
         return new("redis-server",
         [
-            configuration, "--bind", "127.0.0.1", "--port", $"{Port}", "--dir", _folder, "--logfile", "server.log",
+            configuration, "--bind", "127.0.0.1", "--port", $"{Port}", "--dir", Folder, "--logfile", "server.log",
             "--save", "", "--appendonly", "yes", "--appendfsync", "always", .. _options,
         ]);
     }
 
     private ProcessStartInfo Garnet() =>
-        new("dotnet", [StoreProgram, $"{Port}", _folder]);
+        new("dotnet", [StoreProgram, $"{Port}", Folder]);
 
-    private string ReadLog() => _isRedis ? File.ReadAllText(Path.Combine(_folder, "server.log")) : "";
+    private string ReadLog() => _isRedis ? File.ReadAllText(Path.Combine(Folder, "server.log")) : "";
 
     /// <summary>Returns true if the server replies to PING, even if only to require authentication.</summary>
     private async Task<bool> RespondsAsync()
