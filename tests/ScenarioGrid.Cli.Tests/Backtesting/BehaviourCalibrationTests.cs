@@ -137,7 +137,7 @@ public sealed class BehaviourCalibrationTests : IDisposable
     {
         var folder = First.Write(_temp.Path);
         var path = Path.Combine(folder, file);
-        var text = await File.ReadAllTextAsync(path);
+        var text = (await File.ReadAllTextAsync(path)).ReplaceLineEndings("\n");
         await File.WriteAllTextAsync(path, text.Replace(valid, invalid, StringComparison.Ordinal));
 
         var result = (await ConsoleRun.RunAsync("calibrate", folder)).Expect(ExitCode.Usage);

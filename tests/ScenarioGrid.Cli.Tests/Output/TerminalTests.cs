@@ -79,7 +79,7 @@ public class TerminalTests
         });
         screen.Profile.Width = Width;
         draw(new Terminal(screen));
-        var lines = writer.ToString().TrimEnd().Split('\n');
+        var lines = writer.ToString().TrimEnd().ReplaceLineEndings("\n").Split('\n');
         Assert.All(lines, line => Assert.InRange(line.Length, 0, Width));
         return [.. lines.Select(line => line.TrimEnd())];
     }

@@ -9,7 +9,9 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 public sealed partial class PathPagesTests : IAsyncLifetime
 {
     /// <summary>A name that would run a script if a page failed to encode it.</summary>
-    private const string Hostile = "<img src=x onerror=pwned()>";
+    /// <summary>The name of the run's folder. Windows allows no angle brackets in it.</summary>
+    private static readonly string Hostile =
+        OperatingSystem.IsWindows() ? "x' onerror='pwned()" : "<img src=x onerror=pwned()>";
 
     private PageSite _site = null!;
 

@@ -68,5 +68,15 @@ internal sealed class PluginCopy : IDisposable
         return this;
     }
 
-    public void Dispose() => _folder.Dispose();
+    public void Dispose()
+    {
+        try
+        {
+            _folder.Dispose();
+        }
+        catch (UnauthorizedAccessException) when (OperatingSystem.IsWindows())
+        {
+            // Windows cannot delete an assembly that this process has loaded.
+        }
+    }
 }

@@ -25,8 +25,13 @@ public partial class OperationsTests
         .Where(f => !Repository.Exists(f)));
 
     [Fact]
-    public void Mentioned_settings_exist() =>
-        Violations.AssertNone(Setting().Matches(Text).Select(m => m.Value).Except(SiloContract.Settings));
+    public void Mentioned_settings_exist()
+    {
+        string[] clientSettings = ["SCENARIOGRID_CLUSTER", "SCENARIOGRID_TOKEN"];
+        var mentioned = Setting().Matches(Text).Select(m => m.Value);
+
+        Violations.AssertNone(mentioned.Except(SiloContract.Settings).Except(clientSettings));
+    }
 
     private static string ToAnchor(string heading) => string.Concat(heading.ToLowerInvariant()
         .Where(c => char.IsLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));

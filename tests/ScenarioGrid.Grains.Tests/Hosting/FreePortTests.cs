@@ -7,9 +7,12 @@ namespace ScenarioGrid.Grains.Tests.Hosting;
 public sealed class FreePortTests
 {
     /// <summary>Without the reservation, Linux repeats about ten of these ports.</summary>
-    [Fact]
-    public void A_reserved_port_is_not_assigned_again() =>
+    [SkippableFact]
+    public void A_reserved_port_is_not_assigned_again()
+    {
+        Skip.IfNot(OperatingSystem.IsLinux(), "only Linux needs a reservation");
         Assert.Distinct(Enumerable.Range(0, 400).Select(_ => FreePort.Reserve()).ToList());
+    }
 
     [Fact]
     public void A_server_can_open_a_reserved_port()

@@ -1,3 +1,5 @@
+using NodaTime;
+
 namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>One option for reading a price file, shared by campaign files and the <c>series</c> command.</summary>
@@ -56,7 +58,7 @@ public sealed record PriceFileOptions
     public string? DateFormat { get; init; }
 
     /// <summary>The zone of times that have no offset. The default is UTC.</summary>
-    public TimeZoneInfo? TimeZone { get; init; }
+    public DateTimeZone? TimeZone { get; init; }
 
     /// <summary>Whether a row's time is the end of its bar. The default is the start.</summary>
     public bool? IsStampedAtEnd { get; init; }
@@ -96,9 +98,10 @@ public sealed record PriceFileOptions
     private static double ParseDate(string text) => TimeFormat.Iso().Parse(text)?.Seconds
         ?? throw new PriceFileException($"'{text}' is not a date; write 2020-03-12 or \"2020-03-12 06:00\"");
 
-    private static TimeZoneInfo ParseTimeZone(string text)
+    private static DateTimeZone ParseTimeZone(string text)
     {
-        if (TimeZoneInfo.TryFindSystemTimeZoneById(text, out var zone))
+        // The system's rules differ between machines. Windows lacks these names, and the silo's image has no rules.
+        if (DateTimeZoneProviders.Tzdb.GetZoneOrNull(text) is { } zone)
         {
             return zone;
         }
@@ -107,7 +110,7 @@ public sealed record PriceFileOptions
         if (text is ['+' or '-', ..] && TimeFormat.Iso().Parse("1970-01-01 00:00" + text) is { } midnight
             && Math.Abs(midnight.Seconds) <= MaxOffsetSeconds)
         {
-            return TimeZoneInfo.CreateCustomTimeZone(text, TimeSpan.FromSeconds(-midnight.Seconds), text, text);
+            return DateTimeZone.ForOffset(Offset.FromSeconds((int)-midnight.Seconds));
         }
 
         throw new PriceFileException($"'{text}' is not a time zone; write UTC, +02:00 or Europe/Berlin");

@@ -1,9 +1,11 @@
+using NodaTime;
+
 namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>The conversion of a file's times to UTC, row by row.</summary>
 /// <remarks>The hour that repeats at the end of daylight saving time is resolved from the order of the rows.</remarks>
 /// <param name="zone">The zone of times that have no offset, or null for UTC.</param>
-internal sealed class WallClock(TimeZoneInfo? zone)
+internal sealed class WallClock(DateTimeZone? zone)
 {
     private double _previous = double.NegativeInfinity;
     private bool _isDescending;
@@ -16,24 +18,23 @@ internal sealed class WallClock(TimeZoneInfo? zone)
             return time.Seconds;
         }
 
-        var local = DateTime.SpecifyKind(DateTime.UnixEpoch.AddSeconds(time.Seconds), DateTimeKind.Unspecified);
-        if (zone.IsInvalidTime(local))
+        var mapping = zone.MapLocal(LocalDateTime.FromDateTime(DateTime.UnixEpoch.AddSeconds(time.Seconds)));
+        if (mapping.Count == 0)
         {
             return null;
         }
 
-        var utc = zone.IsAmbiguousTime(local)
-            ? ChooseNext(time.Seconds, zone.GetAmbiguousTimeOffsets(local))
-            : time.Seconds - zone.GetUtcOffset(local).TotalSeconds;
+        // Both times are equal outside the repeated hour.
+        var earlier = time.Seconds - mapping.First().Offset.Seconds;
+        var later = time.Seconds - mapping.Last().Offset.Seconds;
+        var utc = ChooseNext(earlier, later);
         _isDescending = utc < _previous;
         _previous = utc;
         return utc;
     }
 
-    private double ChooseNext(double localSeconds, TimeSpan[] offsets)
+    private double ChooseNext(double earlier, double later)
     {
-        var earlier = localSeconds - offsets.Max().TotalSeconds;
-        var later = localSeconds - offsets.Min().TotalSeconds;
         if (_isDescending)
         {
             return later < _previous ? later : earlier;

@@ -56,7 +56,7 @@ public class ResumeCommandTests(SmallRun run)
     public async Task A_truncated_file_is_named_in_the_error(string file, string message)
     {
         using var copy = Copy();
-        var path = Path.Combine(copy["done"], file);
+        var path = copy[$"done/{file}"];
         using (var stream = new FileStream(path, FileMode.Open))
         {
             stream.SetLength(stream.Length / 2);
