@@ -21,8 +21,9 @@ export WINEPREFIX=$work/prefix WINEDEBUG=-all LC_ALL=C.UTF-8 SCENARIOGRID_MAP=0
 export DOTNET_EnableWriteXorExecute=0
 trap '/usr/lib/wine/wineserver -k 2>/dev/null || true; rm -rf "$work"' EXIT
 
-# Wine gives a program no standard handles if they are ordinary files.
-wine() { env -u DOTNET_ROOT /usr/lib/wine/wine64 "$@" </dev/null 2> >(cat >&2) | cat; }
+# Wine 10 clears half of each AVX-512 register when it interrupts a thread. The pipes keep Wine's background processes
+# from holding this script's own streams.
+wine() { env -u DOTNET_ROOT DOTNET_EnableAVX512=0 /usr/lib/wine/wine64 "$@" </dev/null 2> >(cat >&2) | cat; }
 linux() { "$work"/*-linux-x64/scenariogrid "$@"; }
 windows() { wine "$work"/*-win-x64/scenariogrid.exe "$@"; }
 arm() {
