@@ -173,8 +173,10 @@ internal sealed class TaskSelector(
     {
         var deadline = GetDeadlineSeconds(silo, shard);
 
-        // A silo is slow only if it has called since the deadline. Otherwise it may have crashed.
+        // Most cases end before the shortest deadline even on a slow silo, but each one there delays a whole batch.
+        // A silo has missed a deadline only if it has called since. Otherwise it may have crashed.
         bool IsOverdue(ActiveAssignment active) => !active.Holder.IsResponsive
+            || (shard.IsCase && active.Holder.ShouldHandOverTo(silo))
             || (services.Time.GetElapsedTime(active.LastProgress) - active.Holder.SinceSeen).TotalSeconds > deadline;
 
         // Every silo that holds a poison task fails, so holders and earlier failures count against the same limit.

@@ -217,6 +217,21 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_silo_that_is_known_to_be_slow_does_not_delay_each_batch_of_a_decision()
+    {
+        static double MeasureSeconds(int silos, double slowness)
+        {
+            var simulation = Start(1, Sweep with { Silos = silos, CellSeconds = 0.2, Cases = 600 }, tasks: 10);
+            GetSilo(simulation, isCoordinator: false).Node.Slowness = slowness;
+            Assert.Null(simulation.Run());
+            return simulation.Store.Checker.LastResultAt - simulation.Store.Checker.AcceptedAt;
+        }
+
+        // The slow silo's two cases are repeated after the other ten, which adds at most a fourth round to three.
+        Assert.InRange(MeasureSeconds(silos: 3, slowness: 12) / MeasureSeconds(silos: 2, slowness: 1), 0, 1.5);
+    }
+
+    [Fact]
     public void A_decision_that_used_a_case_of_a_faulty_silo_is_repeated()
     {
         var simulation = Start(1, Decision with { FaultySilos = 1, WrongShare = 0, VerifiedShare = 1 }, tasks: 10);
