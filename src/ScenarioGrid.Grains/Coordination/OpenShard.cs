@@ -42,7 +42,7 @@ internal sealed class OpenShard(long number, ShardRecord record)
     /// <summary>The open tasks that have never failed and that no worker holds.</summary>
     public CellSet FreshTasks => ExceptAssigned(record.Open).Except(new CellSet(Failures.Keys));
 
-    /// <summary>Returns the cell number of a task.</summary>
+    /// <summary>Returns the cell number of a task. A case is cell 0 of a campaign of its own.</summary>
     public long GetCell(int index) => Math.Max(0, number) * Shard.Capacity + index;
 
     /// <summary>Returns the name of a task for the campaign's log.</summary>

@@ -80,6 +80,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>Returns a shard that is open.</summary>
     public OpenShard this[long shard] => _open[shard];
 
+    /// <summary>Returns whether a task is one of the <see cref="FirstCells"/>.</summary>
+    public bool IsFirstCell(OpenShard shard, int index) => !shard.IsCase && _firstCells.Contains(shard.GetCell(index));
+
     /// <summary>Reads the speed, the division and the ranges of cells that earlier coordinators have left.</summary>
     public async Task RestoreAsync()
     {

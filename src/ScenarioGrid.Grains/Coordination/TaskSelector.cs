@@ -150,7 +150,7 @@ internal sealed class TaskSelector(
 
         IEnumerable<TaskOffer> Find(Func<OpenShard, int, bool> filter) => ordered.SelectMany(shard =>
         {
-            var others = shard.FreshTasks.Indices.Where(index => !ledger.FirstCells.Contains(shard.GetCell(index)));
+            var others = shard.FreshTasks.Indices.Where(index => !ledger.IsFirstCell(shard, index));
             return Batch(silo, shard, others.Where(index => filter(shard, index)));
         });
 

@@ -82,6 +82,21 @@ public sealed class ClusterDivisionTests
     }
 
     [Theory]
+    [InlineData(1), InlineData(2)]
+    public async Task The_current_configuration_is_divided_wherever_it_is_in_the_sweep(int scale)
+    {
+        var lines = $"sweep: {{walk.scale: [1, 2]}}\ncurrent: {{walk.scale: {scale}}}";
+        var text = RandomWalk.CreateCampaign(16400, ticks: 1030, lines: lines);
+        var expected = CellRunner.Run(new ScenarioPlan(ReferenceCampaign.Read(text)));
+        await using var cluster = await StartAsync(silos: 3, workers: 2);
+
+        var (status, _) = await cluster.Run(new CampaignSubmission(text, 64));
+
+        Assert.Equal(CellResult.Hash(expected), status.ResultHash);
+        Assert.Equal(2, status.Counts[CounterNames.DividedCells]);
+    }
+
+    [Theory]
     [InlineData(1), InlineData(3)]
     public async Task A_cluster_appends_further_paths_to_those_of_the_sweep(int silos)
     {

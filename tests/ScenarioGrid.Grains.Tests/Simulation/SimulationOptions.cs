@@ -47,6 +47,9 @@ public sealed record SimulationOptions
     /// <summary>Number of ranges of a divided cell, or 0 if no cell is expensive.</summary>
     public int Ranges { get; init; }
 
+    /// <summary>The cell of the current configuration, which is computed first. It is 0, 1 or null.</summary>
+    public int? CurrentCell { get; init; }
+
     public int EstimatesPerCell { get; init; } = 1;
 
     /// <summary>The priority of each client's campaigns, or null for random priorities.</summary>
@@ -100,6 +103,7 @@ public sealed record SimulationOptions
             ClientsManageCampaigns = random.Next(2) == 0,
             VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
             Cases = hasDecision ? 120 : 0,
+            CurrentCell = new int?[] { null, 0, 1 }[random.Next(3)],
         };
     }
 }
