@@ -125,7 +125,7 @@ services:
     networks:
       grid: {ipv4_address: 10.84.30.11}
       front: {}
-    ports: ["127.0.0.1:${SCENARIOGRID_PORT_1:-8080}:8080"]
+    ports: ["127.0.0.1:${SILO_PORT_1:-8080}:8080"]
 
   silo-2:
     <<: *silo
@@ -135,7 +135,7 @@ services:
     networks:
       grid: {ipv4_address: 10.84.30.12}
       front: {}
-    ports: ["127.0.0.1:${SCENARIOGRID_PORT_2:-8081}:8080"]
+    ports: ["127.0.0.1:${SILO_PORT_2:-8081}:8080"]
 
   silo-3:
     <<: *silo
@@ -145,7 +145,7 @@ services:
     networks:
       grid: {ipv4_address: 10.84.30.13}
       front: {}
-    ports: ["127.0.0.1:${SCENARIOGRID_PORT_3:-8082}:8080"]
+    ports: ["127.0.0.1:${SILO_PORT_3:-8082}:8080"]
 
 networks:
   grid:

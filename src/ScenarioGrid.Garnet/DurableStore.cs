@@ -40,11 +40,10 @@ internal sealed class DurableStore : GarnetServer, ISessionProvider
     public MaxSizeSettings GetMaxSizeSettings => _sessions.GetMaxSizeSettings;
 
     /// <summary>Reloads the data in a folder, and listens on a loopback port.</summary>
-    /// <exception cref="IOException">Another store uses the folder, or its log is damaged.</exception>
+    /// <exception cref="IOException">Another store uses the folder, or its log has lost commits.</exception>
     public static DurableStore Start(int port, string folder, string? password)
     {
-        var path = Path.Combine(folder, "committed");
-        var mark = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        var mark = OpenMark(folder);
         var endPoint = new IPEndPoint(IPAddress.Loopback, port);
         var options = new GarnetServerOptions
         {
@@ -71,7 +70,21 @@ internal sealed class DurableStore : GarnetServer, ISessionProvider
     public IMessageConsumer GetSession(WireFormat wireFormat, INetworkSender networkSender) =>
         new Session(_sessions.GetSession(wireFormat, new DurableSender(networkSender, Commit)), _turn);
 
-    /// <summary>Rejects a log that has lost commits. Garnet takes damage anywhere in it for a torn end.</summary>
+    private static SafeFileHandle OpenMark(string folder)
+    {
+        try
+        {
+            var path = Path.Combine(folder, "committed");
+            return File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException e)
+        {
+            throw new IOException($"cannot lock {folder}; stop any other store that uses it ({e.Message})", e);
+        }
+    }
+
+    /// <summary>Rejects a log that has lost commits. Garnet takes a damaged record header for a torn end.</summary>
+    /// <remarks>Like that of Redis, the log has no checksums of values. Stored results have their own hashes.</remarks>
     private void CheckRecovery()
     {
         var mark = new byte[sizeof(long)];

@@ -42,7 +42,7 @@ internal static class StoreProgram
         }
 
         var password = GetPasswordFile(folder);
-        if (!File.Exists(password))
+        if (!File.Exists(password) || string.IsNullOrWhiteSpace(BoundedFile.ReadAllText(password)))
         {
             Write(password, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32)) + "\n");
         }

@@ -185,8 +185,11 @@ internal sealed class DecisionCaveats(
 
         foreach (var option in choice.Options.Where(option => option.Kind == OptionKind.Unconditional))
         {
-            var text = $"Holds without that condition: {Name(option.Cell)}";
-            yield return Caveat("unconditional-alternative", Open, text).About(null, option.Cell.Index);
+            var text = _data.HoldsEveryCheck(option.Cell)
+                ? $"Passes without that condition: {Name(option.Cell)}"
+                : $"Free of that condition, but not fully checked: {Name(option.Cell)}";
+            var reason = _data.GetVerdict(option.Cell).Reason.ToCode();
+            yield return Caveat("unconditional-alternative", Open, text).About(reason, option.Cell.Index);
         }
 
         if (choice is { IsProposal: true } or { Action: RecommendedAction.None })

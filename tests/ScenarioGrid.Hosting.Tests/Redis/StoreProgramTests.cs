@@ -68,7 +68,7 @@ public class StoreProgramTests
         await server.InitializeAsync();
         try
         {
-            Assert.Contains("committed", await StartInVainAsync(server.Folder), StringComparison.Ordinal);
+            Assert.Contains("cannot lock", await StartInVainAsync(server.Folder), StringComparison.Ordinal);
 
             await WriteUntilKilledAsync(server, "");
             var path = Directory.GetFiles(server.Folder, "aof.log*", SearchOption.AllDirectories).Single();

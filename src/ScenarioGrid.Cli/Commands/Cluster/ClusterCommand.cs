@@ -94,7 +94,8 @@ internal static class ClusterCommand
             var path = parsed.GetValue(folder)!;
             return await new DevClusterManager(path, new Terminal(noColor: true)).DownAsync()
                 ? ExitCode.Ok
-                : throw new CommandException(ExitCode.NotFound, $"no cluster was started in {path}");
+                : throw new CommandException(ExitCode.NotFound,
+                    $"no cluster was started in {Path.GetFullPath(path)}; go to the folder in which you started it");
         });
         return command;
     }

@@ -32,7 +32,8 @@ internal static class ClusterOption
     /// <summary>Returns the cluster for a command that requires one.</summary>
     /// <exception cref="CommandException">No cluster is specified and no local cluster is running.</exception>
     public static ClusterAddress GetRequired(string? flag) => Find(flag) ?? throw new CommandException(ExitCode.Usage,
-        "no cluster is specified or running here; use --cluster, or start one with: scenariogrid cluster up");
+        "no cluster is specified or running in this folder; use --cluster, go to the folder in which you started one, "
+        + "or start one with: scenariogrid cluster up");
 
     /// <summary>Returns the specified cluster, otherwise the running local cluster, otherwise null.</summary>
     public static ClusterAddress? Find(string? flag) =>

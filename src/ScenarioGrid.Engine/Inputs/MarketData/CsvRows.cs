@@ -92,6 +92,8 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
             ['P', 'K', '\u0003', ..] => "it is a zip archive or a workbook; extract it, or save it as CSV",
             ['\u001f', '\ufffd', ..] => "it is compressed with gzip; decompress it",
             ['P', 'A', 'R', '1', '\u0015', ..] => "it is Parquet; give it a name that ends in .parquet",
+            _ when start.Contains('\0', StringComparison.Ordinal) =>
+                "it is not text, or is UTF-16 without a byte order mark; save it as \"CSV UTF-8\"",
             _ => null,
         };
         if (problem is not null)

@@ -69,6 +69,25 @@ public class RunSummaryTests
         Assert.Equal(Verdict.Undecided, summary.Reported!.Configuration.Limits[0].Mark);
     }
 
+    [Fact]
+    public void An_alternative_to_a_condition_is_marked_if_it_lacks_other_checks()
+    {
+        var condition = new PassCondition(new AssumedRange(["pool"], "refillTime", 60, 20, 150), BreakEven: 103);
+        var conditional = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Conditional);
+        var holding = new CaseCheck(CaseId.Base, PassCheck.Assumptions, CaseOutcome.Holds);
+        var evidence = new DecisionEvidence
+        {
+            AssumptionChecks = [new(2, Holds: false) { Value = 9e6, Condition = condition }, new(1, Holds: true)],
+            Checks = [new(2, conditional.Check, [conditional]), new(1, holding.Check, [holding])],
+        };
+
+        var summary = Summarise(Create([1e6, 2e6, 3e6], evidence: evidence));
+
+        var finding = Assert.Single(summary.Find("unconditional-alternative"));
+        Assert.Equal((1, "not-checked"), (finding.Cell, finding.Subject));
+        Assert.Contains("not fully checked", finding.Text);
+    }
+
     [Theory]
     [InlineData("{twap-manipulation.severity: [1.5]}", "TWAP manipulation 1.5 times as severe")]
     [InlineData("{pool.refillTime: [0s]}", "Pool refill time one block")]

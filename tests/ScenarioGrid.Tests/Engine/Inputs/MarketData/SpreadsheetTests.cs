@@ -41,6 +41,14 @@ public sealed class SpreadsheetTests : IDisposable
     }
 
     [Fact]
+    public void UTF_16_without_a_byte_order_mark_is_named_as_the_cause()
+    {
+        Assert.Null(ReadBook(Positions, new UnicodeEncoding(bigEndian: false, byteOrderMark: false)));
+
+        Assert.Contains("UTF-16", Assert.Single(_problems.Sorted()).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_name_of_an_account_does_not_settle_the_decimal_mark()
     {
         Assert.Null(ReadBook("account;asset;supplied;borrowed\n1001.01;WETH;1,250;0", Encoding.UTF8));
