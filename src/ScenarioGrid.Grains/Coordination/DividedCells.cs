@@ -30,7 +30,8 @@ internal sealed class DividedCells(
     /// <summary>Starts the divided cells that lack a result, and records those that have ended.</summary>
     public async Task AdvanceAsync(CancellationToken stop)
     {
-        if (ledger.OpenCells == 0 && _running.Count == 0)
+        // The shards decide, because the counters still include any results that the store has lost.
+        if (ledger.HasAllCells && _running.Count == 0)
         {
             return;
         }

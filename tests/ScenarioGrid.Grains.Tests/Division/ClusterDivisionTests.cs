@@ -96,6 +96,22 @@ public sealed class ClusterDivisionTests
         Assert.Equal(2, status.Counts[CounterNames.DividedCells]);
     }
 
+    [Fact]
+    public async Task A_divided_cell_that_the_store_lost_is_joined_again()
+    {
+        await using var cluster = await StartAsync(silos: 3);
+        var submission = new CampaignSubmission(Large, 64) { FollowUp = "none" };
+        var (first, _) = await cluster.Run(submission);
+        var key = StoreKeys.Shard(first.Campaign, shard: 0);
+        Assert.True(await cluster.Store.ApplyAsync(new StoreChange("other", 0, [1], new StoreEffect.Delete(key))));
+
+        await cluster.Service.RetryAsync(first.Campaign, Caller.Local);
+        var (second, _) = await cluster.Run(submission);
+
+        Assert.Equal((first.Campaign, first.ResultHash), (second.Campaign, second.ResultHash));
+        Assert.Equal(2, second.Counts[CounterNames.DividedCells]);
+    }
+
     [Theory]
     [InlineData(1), InlineData(3)]
     public async Task A_cluster_appends_further_paths_to_those_of_the_sweep(int silos)
