@@ -48,6 +48,7 @@ down() {
   kill "${silos[@]}"
   for pid in "${silos[@]}"; do wait "$pid" || true; done
 }
+cpu_seconds() { ps -o cputimes= -p "$*" | xargs; } # cpu_seconds PID...: includes the start of each process
 ended() { # ended ID: waits up to 15 minutes for the campaign to end, polling once a second to save CPU
   for _ in $(seq 900); do
     state=$(api "campaigns/$1" | field state)
@@ -97,8 +98,8 @@ proposal)
         >/dev/null 2>&1
       ended "$id"
       { seconds "$id" && echo; } >>"$work/seconds$n"
-      echo "$n silos: $(seconds "$id") s, $(api "campaigns/$id" | field state)," \
-        "evidence $(api "campaigns/$id/decision" | sha256sum | cut -c 1-12)," \
+      echo "$n silos: $(seconds "$id") s, CPU seconds $(cpu_seconds "${silos[@]}")," \
+        "$(api "campaigns/$id" | field state), evidence $(api "campaigns/$id/decision" | sha256sum | cut -c 1-12)," \
         "map $(api "campaigns/$id/map" | sha256sum | cut -c 1-12)"
       down
     done

@@ -44,6 +44,8 @@ internal static class StoreProgram
         var password = GetPasswordFile(folder);
         if (!File.Exists(password) || string.IsNullOrWhiteSpace(BoundedFile.ReadAllText(password)))
         {
+            // An existing file would keep its permissions.
+            File.Delete(password);
             Write(password, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32)) + "\n");
         }
 

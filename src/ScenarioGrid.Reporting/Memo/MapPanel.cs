@@ -26,8 +26,7 @@ public sealed class MapPanel
     /// <summary>Formats a map.</summary>
     /// <param name="campaign">The campaign to which its settings refer.</param>
     /// <param name="map">The map.</param>
-    /// <param name="subject">The mapped configuration as the end of the caption, such as " under the proposal".</param>
-    public MapPanel(Campaign campaign, StressMap map, string subject = "")
+    public MapPanel(Campaign campaign, StressMap map)
     {
         _campaign = campaign;
         _map = map;
@@ -37,14 +36,14 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, estimates{subject}";
+        Caption = $"{_limit.Label}, limit {_limit.LimitText}, {DescribePaths()}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => Figures.Compact(_phrases.FormatLevel(map.Columns, level)))];
         Rows = [.. Enumerable.Range(0, RowCount).Select(CreateRow)];
     }
 
-    /// <summary>The figure in the squares, with its unit and the configuration.</summary>
+    /// <summary>The figure in the squares, with its limit and the paths behind it.</summary>
     public string Caption { get; }
 
     /// <summary>The stress that grows from left to right, with an ellipsis in place of its level.</summary>
@@ -83,7 +82,7 @@ public sealed class MapPanel
             var others = deciding.Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
             var other = others.Count > 0 ? $", {OtherLimit} the limit on {Prose.List(others)}" : "";
             return $"[ ] your scenario, ? too close to call, {Over} breach{other}. "
-                + "Peak losses, without stress cases.";
+                + "Peak losses, all other shocks, no stress cases.";
         }
     }
 
@@ -94,6 +93,14 @@ public sealed class MapPanel
     private int RowCount => _map.Rows?.Levels.Length ?? 1;
 
     private int TestedRow => _map.Rows?.Tested ?? 0;
+
+    private string DescribePaths()
+    {
+        var paths = _map.Squares.Where(square => square.Length > 0).Select(square => square[_map.Limit].Paths).ToList();
+        return paths.Distinct().Count() > 1
+            ? FormattableString.Invariant($"{paths.Min():N0} to {paths.Max():N0} paths, most near the edge")
+            : Prose.Count(paths.FirstOrDefault(), "path");
+    }
 
     /// <summary>Returns the limit that decides the mark of a square that has estimates.</summary>
     private LimitResult FindMark(int square)
