@@ -74,7 +74,7 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         }
 
         var state = new DecisionState(folder.Campaign, folder.Results, outcome.Evidence);
-        var runner = new LocalCaseRunner(folder.Campaign, options);
+        var runner = new LocalCaseRunner(folder.Campaign, options) { Rate = folder.Manifest.GetSweepRate() };
         var map = await Task.Run(() => StressMapper.Compute(state, runner), options.CancellationToken);
         StoredMap.Save(folder, StoredMap.Write(map, outcome.Provenance.ResultHash));
         return outcome with { Map = map };
@@ -86,7 +86,10 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     {
         DecisionEvidence Gather()
         {
-            var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop)) { CountPathTicks = run.Work.Add };
+            var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop))
+            {
+                CountPathTicks = run.Work.Add, Rate = run.Manifest.GetSweepRate(),
+            };
             using var cases = new StoredCaseRunner(run, runner);
             return SweepDecision.Create(run.Campaign, run.Read()).GatherEvidence(cases, forReport: true, stop);
         }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -83,6 +84,18 @@ public sealed record RunManifest
     /// <summary>The work of each phase, summed over the attempts that have ended.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PhaseWork>? Phases { get; init; }
+
+    /// <summary>Returns the recorded speed of the sweep. A runner needs it to divide its first batch.</summary>
+    public WorkRate GetSweepRate()
+    {
+        var rate = new WorkRate();
+        if (Phases?.FirstOrDefault(phase => phase.Name == WorkMeter.Sweep) is { PathTicks: > 0 } sweep)
+        {
+            rate.Add(sweep.CpuSeconds, sweep.PathTicks);
+        }
+
+        return rate;
+    }
 
     /// <summary>Reads a manifest file.</summary>
     /// <exception cref="RunFolderException">The file is missing, is damaged or has another schema version.</exception>

@@ -81,7 +81,10 @@ internal static class VerifyCommand
             MaxDegreeOfParallelism = Environment.ProcessorCount,
             CancellationToken = stop,
         };
-        var runner = new LocalCaseRunner(folder.Campaign, options) { Recordings = null };
+        var runner = new LocalCaseRunner(folder.Campaign, options)
+        {
+            Recordings = null, Rate = folder.Manifest.GetSweepRate(),
+        };
         var computed = SweepDecision.Create(folder.Campaign, folder.Read())
             .GatherEvidence(runner, forReport: stored.Reruns is not null, stop);
         return DecisionFormat.Write(computed, hash).AsSpan().SequenceEqual(DecisionFormat.Write(stored, hash));

@@ -32,6 +32,17 @@ public sealed class WorkTests : IDisposable
         Assert.NotEqual(0, phases.Skip(1).Sum(phase => phase.CpuSeconds));
     }
 
+    [Fact]
+    public async Task Later_work_starts_with_the_recorded_speed_of_the_sweep()
+    {
+        await RunAsync(SmallRun.File, "--paths", "8");
+        var manifest = RunManifest.Read(_folder["work/manifest.json"]);
+        PhaseWork[] phases = [new(WorkMeter.StartUp, 0, 5), new(WorkMeter.Sweep, 1000, 2), new(WorkMeter.Report, 1, 3)];
+
+        Assert.Equal(0.002, (manifest with { Phases = phases }).GetSweepRate().SecondsPerPathTick);
+        Assert.Equal(0, (manifest with { Phases = null }).GetSweepRate().SecondsPerPathTick);
+    }
+
     [Theory]
     [Trait("Length", "Long")]
     [MemberData(nameof(Examples))]
