@@ -36,7 +36,7 @@ public sealed class MapPanel
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, limit {_limit.LimitText}, {DescribePaths()}";
+        Caption = $"{_limit.Label}, limit {_limit.LimitText}, estimated on {DescribePaths()}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => Figures.Compact(_phrases.FormatLevel(map.Columns, level)))];
@@ -98,7 +98,7 @@ public sealed class MapPanel
     {
         var paths = _map.Squares.Where(square => square.Length > 0).Select(square => square[_map.Limit].Paths).ToList();
         return paths.Distinct().Count() > 1
-            ? FormattableString.Invariant($"{paths.Min():N0} to {paths.Max():N0} paths, most near the edge")
+            ? FormattableString.Invariant($"{paths.Min():N0} to {paths.Max():N0} paths")
             : Prose.Count(paths.FirstOrDefault(), "path");
     }
 

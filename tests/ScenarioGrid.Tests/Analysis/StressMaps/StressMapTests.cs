@@ -112,7 +112,7 @@ public sealed class StressMapTests
     {
         var map = await DescribeAsync("eth.price.p50 > 800 USD", $"{Crash}, size: -30 %}}");
 
-        Assert.Matches(@"limit > .?800.*, [\d to]+ paths", map.Caption);
+        Assert.Matches(@"limit > .?800.*, estimated on [\d to]+ paths", map.Caption);
         Assert.Equal(Verdict.Pass, GetSquare(map, "15%").Verdict);
         Assert.Equal(Verdict.Fail, map.Rows[0].Values.Single(value => value.IsTested).Verdict);
     }
