@@ -1,5 +1,6 @@
 # Soak test: a long sequence of faults, chosen by the seed, during consecutive campaigns.
 
+# A long sequence of faults loses no result.
 case_F25() {
   local end k round=0 minutes=${FAULTS_MINUTES:-30}
   # A silo exits with 70 if the others declared it dead just before it received SIGTERM.

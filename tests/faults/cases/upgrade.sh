@@ -1,5 +1,6 @@
 # Upgrades: silos are replaced one at a time, and then a silo with another engine version joins.
 
+# Silos are replaced during a campaign, and one of another version gets none of its work.
 case_F22() {
   local k other=$work/other
   dotnet build src/ScenarioGrid.Silo -c Release -v q -p:Version=0.0.9 --artifacts-path "$other" \
