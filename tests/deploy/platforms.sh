@@ -36,10 +36,14 @@ compile_hook() {
   cp "$root/global.json" "$root/tests/deploy/ExampleBits.cs" "$work/hook"
   cat >"$work/hook/ExampleBits.csproj" <<'PROJECT'
 <Project Sdk="Microsoft.NET.Sdk">
+  <PropertyGroup>
+    <TargetFramework>net10.0</TargetFramework>
+    <ImplicitUsings>enable</ImplicitUsings>
+  </PropertyGroup>
   <ItemGroup><Reference Include="../*-linux-x64/ScenarioGrid.*.dll" Private="false" /></ItemGroup>
 </Project>
 PROJECT
-  dotnet build "$work/hook" -v q -nologo -o "$work/hook/out" -p:TargetFramework=net10.0 -p:ImplicitUsings=enable
+  dotnet build "$work/hook" -v q -nologo -o "$work/hook/out"
 }
 
 # print_bits PLATFORM [DRIVE]: prints a line for each example.
