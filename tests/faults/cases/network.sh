@@ -104,12 +104,7 @@ case_F10() {
     stop_progress_monitor
     stall=$(stall_ms)
     expect_max "longest stall with $rule in s" "$(to_seconds "$stall")" "$stall_bound"
-    if [[ $rule == delay=* ]]; then
-      # A delay adds the same time on any CPU, mostly between the batches of the decision. A round trip takes 160 ms.
-      expect_max "round trips added by $rule" "$((($(duration_ms) - baseline_ms) / 160))" 300
-    else
-      expect_max "time with $rule, % of the fault-free time" "$(percent_of "$(duration_ms)" "$baseline_ms")" 300
-    fi
+    expect_max "time with $rule, % of the fault-free time" "$(percent_of "$(duration_ms)" "$baseline_ms")" 300
     check_campaign 1 "$id"
     [ "$rule" != loss=0.05 ] || expect_equal "silos evicted at 5 % loss" "$(count_evictions)" 0
     : >"$work/switch.rules"
