@@ -187,7 +187,7 @@ internal sealed class DecisionCaveats(
         {
             var text = _data.HoldsEveryCheck(option.Cell)
                 ? $"Passes without that condition: {Name(option.Cell)}"
-                : $"Free of that condition, but not fully checked: {Name(option.Cell)}";
+                : $"Does not need that condition, but is not fully checked: {Name(option.Cell)}";
             var reason = _data.GetVerdict(option.Cell).Reason.ToCode();
             yield return Caveat("unconditional-alternative", Open, text).About(reason, option.Cell.Index);
         }
