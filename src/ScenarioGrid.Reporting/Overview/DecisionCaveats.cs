@@ -186,7 +186,7 @@ internal sealed class DecisionCaveats(
         foreach (var option in choice.Options.Where(option => option.Kind == OptionKind.Unconditional))
         {
             var text = _data.HoldsEveryCheck(option.Cell)
-                ? $"Passes without that condition: {Name(option.Cell)}"
+                ? $"Holds without that condition: {Name(option.Cell)}"
                 : $"Does not need that condition, but is not fully checked: {Name(option.Cell)}";
             var reason = _data.GetVerdict(option.Cell).Reason.ToCode();
             yield return Caveat("unconditional-alternative", Open, text).About(reason, option.Cell.Index);
