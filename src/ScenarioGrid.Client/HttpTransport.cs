@@ -14,6 +14,7 @@ namespace ScenarioGrid.Client;
 public sealed class HttpTransport : IDisposable
 {
     private const int MaxResponseBytes = 256 << 20;
+    private const string Yaml = "application/yaml";
 
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
 
@@ -33,7 +34,10 @@ public sealed class HttpTransport : IDisposable
     {
         _urls = urls;
         var handler = HttpHandlers.Create(settings => settings.ConnectTimeout = ConnectTimeout);
-        _http = new HttpClient(handler) { Timeout = CallTimeout, MaxResponseContentBufferSize = MaxResponseBytes };
+        _http = new HttpClient(handler)
+        {
+            Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = MaxResponseBytes,
+        };
         if (token is not null)
         {
             _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
@@ -55,7 +59,7 @@ public sealed class HttpTransport : IDisposable
     internal static ByteArrayContent CreateYamlContent(string text)
     {
         var body = new ByteArrayContent(Encoding.UTF8.GetBytes(text));
-        body.Headers.ContentType = new MediaTypeHeaderValue("application/yaml");
+        body.Headers.ContentType = new MediaTypeHeaderValue(Yaml);
         return body;
     }
 
@@ -80,7 +84,9 @@ public sealed class HttpTransport : IDisposable
         {
             using var request = new HttpRequestMessage(method, new Uri(_urls[urlIndex], path));
             request.Content = body?.Invoke();
-            using var response = await _http.SendAsync(request);
+            var isCampaign = request.Content?.Headers.ContentType?.MediaType == Yaml;
+            using var timeout = new CancellationTokenSource(isCampaign ? BindingTimeout.Value : CallTimeout);
+            using var response = await _http.SendAsync(request, timeout.Token);
             return response.IsSuccessStatusCode
                 ? await read(response.Content)
                 : throw await CreateErrorAsync(response);

@@ -156,6 +156,10 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         {
             throw new LostConnectionException(e.Message);
         }
+        catch (GridException e) when (e.Code == GridErrorCode.RateLimited)
+        {
+            throw new LostConnectionException(e.Message, isBusy: true);
+        }
         catch (Exception e) when (e is OrleansException or TimeoutException or IOException
             or System.Net.Sockets.SocketException)
         {

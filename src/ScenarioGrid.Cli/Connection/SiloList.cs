@@ -13,27 +13,19 @@ internal sealed class SiloList(ClusterConnection link)
 
     private readonly Stopwatch _clock = new();
     private SiloSummary[]? _silos;
-    private bool _isForbidden;
 
     /// <summary>Returns the silos, or null if they are unknown.</summary>
-    public async Task<SiloSummary[]?> GetAsync()
+    /// <param name="campaign">The latest status of a campaign.</param>
+    public async Task<SiloSummary[]?> GetAsync(CampaignStatus campaign)
     {
-        if (_isForbidden || (_clock.IsRunning && _clock.Elapsed < RefreshInterval))
+        // Only operators see the coordinator. The request of any other user would be logged as a denial.
+        var isOperator = campaign.Tasks?.Coordinator is not null;
+        if (isOperator && (!_clock.IsRunning || _clock.Elapsed >= RefreshInterval))
         {
-            return _silos;
+            _silos = (await link.Service.GetClusterStatusAsync(ClusterConnection.Caller)).Silos;
+            _clock.Restart();
         }
 
-        try
-        {
-            var cluster = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
-            _silos = cluster.Silos;
-        }
-        catch (GridException e) when (e.Code == GridErrorCode.Forbidden)
-        {
-            _isForbidden = true;
-        }
-
-        _clock.Restart();
         return _silos;
     }
 }

@@ -22,6 +22,9 @@ public static class CounterNames
     /// <summary>Cells computed more than once.</summary>
     public const string Repeated = "repeated";
 
+    /// <summary>Bytes of the stored results of cells.</summary>
+    public const string ResultBytes = "resultBytes";
+
     /// <summary>Bytes of the stored values of paths.</summary>
     public const string ValueBytes = "valueBytes";
 

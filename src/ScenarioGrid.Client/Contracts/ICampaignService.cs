@@ -20,6 +20,7 @@ public interface ICampaignService
     /// text. BUSY: the owner or the cluster has reached its quota. FORBIDDEN: the caller is a viewer.
     /// </exception>
     [Alias("Submit")]
+    [ResponseTimeout(BindingTimeout.Text)]
     Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller);
 
     /// <summary>

@@ -25,6 +25,7 @@ public interface IMonitorService
     /// call changed the monitor. BUSY: the owner has reached a quota. FORBIDDEN: the caller is a viewer.
     /// </exception>
     [Alias("AddMonitor")]
+    [ResponseTimeout(BindingTimeout.Text)]
     Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller);
 
     /// <summary>Lists the monitors that the caller may see, ordered by owner and name.</summary>

@@ -275,8 +275,10 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             var number = shard.Number;
             writer.Add(new StoreEffect.Put(StoreKeys.Shard(_id, number), shard.Record.ToBytes()));
             var largest = results.Select(result => result.Length).DefaultIfEmpty(1).Max();
-            writer.Add(results.Chunk(Math.Clamp(MaxEntryBytes / largest, 1, Shard.Capacity)).Select(
-                chunk => new StoreEffect.Append(StoreKeys.Results(_id, number), PackedResults.Pack(chunk))));
+            var chunks = results.Chunk(Math.Clamp(MaxEntryBytes / largest, 1, Shard.Capacity));
+            var entries = chunks.Select(PackedResults.Pack).ToList();
+            writer.Add(entries.Select(entry => new StoreEffect.Append(StoreKeys.Results(_id, number), entry)));
+            writer.Count(CounterNames.ResultBytes, shard.IsCase ? 0 : entries.Sum(entry => (long)entry.Length));
             if (shard.IsCase)
             {
                 var member = number.ToString(CultureInfo.InvariantCulture);

@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -22,7 +23,9 @@ namespace ScenarioGrid.Grains.Execution;
 /// <param name="repository">The stored campaigns.</param>
 /// <param name="catalog">The available component kinds.</param>
 /// <param name="localPlan">The plan that this process has already built for its own campaign, or null.</param>
-public sealed class PlanCache(CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null)
+/// <param name="queue">The queue in which campaigns are bound, or null to bind them on the calling thread.</param>
+public sealed class PlanCache(
+    CampaignRepository repository, ComponentCatalog catalog, ScenarioPlan? localPlan = null, RequestQueue? queue = null)
 {
     private readonly ConcurrentDictionary<(string Campaign, string Content), Lazy<Task<CachedPlan>>> _plans = new();
 
@@ -134,7 +137,8 @@ public sealed class PlanCache(CampaignRepository repository, ComponentCatalog ca
                 GridErrorCode.UnknownCampaign, $"there is no campaign '{campaign}' with content hash {contentHash}");
         }
 
-        return new CachedPlan(await CreateAsync(submission, record.Owner), submission);
+        Task<ScenarioPlan> BindAsync() => CreateAsync(submission, record.Owner);
+        return new CachedPlan(await (queue?.RunAsync(record.Owner, BindAsync) ?? BindAsync()), submission);
     }
 
     private sealed record CachedPlan(ScenarioPlan Plan, CampaignSubmission Submission);

@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
@@ -18,8 +19,8 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </summary>
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
-    LocalSilo host, StoreMonitor monitor, SpaceReclaimer space, ILogger<CampaignService> log)
-    : ICampaignService
+    LocalSilo host, StoreMonitor monitor, SpaceReclaimer space, ILogger<CampaignService> log,
+    RequestQueue? queue = null) : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int MaxListedCampaigns = 1000;
@@ -38,45 +39,8 @@ internal sealed class CampaignService(
         Require(ScenarioPlan.IsValidBlockSize(submission.BlockPaths),
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockSizeRule}");
         CheckName(submission.Id);
-        Task<T> StoreAsync<T>(Func<Task<T>> write) => GuardAsync(() => space.RunAsync(caller, tableBytes: 0, write));
-
-        var identity = await StoreAsync(() =>
-        {
-            var pending = _ids.IdentifyAsync(submission, caller, host.Engine);
-            return campaigns.PrecheckAsync(pending, caller.Name, host.Engine);
-        });
-        var response = identity.Existing;
-        if (response is null)
-        {
-            submission = submission with { Id = identity.StoredId };
-            var contentHash = identity.ContentHash;
-            var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
-            if (WorkerMemory.CheckBudget(plan, host.WorkerBytes) is { } problem)
-            {
-                throw new GridException(GridErrorCode.Invalid, problem) { Shortage = Shortage.WorkerMemory };
-            }
-
-            var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
-            var layout = ResultLayout.ComputeHash(plan.Campaign);
-
-            // The rounds of a search show no preliminary result.
-            var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
-            response = await StoreAsync(() => campaigns.AcceptAsync(
-                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
-                contentHash, layout, firstCells, caller.IsMonitor));
-            if (response.IsNew)
-            {
-                plans.Add(response.Campaign, contentHash, submission, plan);
-            }
-
-            // From here on, a store that loses the campaign is reported as having lost data.
-            await monitor.TryCheckAsync();
-        }
-
-        log.LogInformation("campaign {Campaign} of {Owner}: {Cells} cells, {State}",
-            response.Campaign, caller.Name, response.Cells, response.IsNew ? "accepted" : "already accepted");
-        dispatcher.NotifyChanged();
-        return response with { Campaign = CampaignIds.ToVisibleId(response.Campaign, caller) };
+        Task<SubmitResponse> SubmitAsync() => AcceptAsync(submission, caller);
+        return await (queue?.RunRequestAsync(caller.Name, SubmitAsync) ?? SubmitAsync());
     }
 
     public async Task<int> WriteTableAsync(TableChunk chunk, Caller caller)
@@ -258,6 +222,54 @@ internal sealed class CampaignService(
 
     private static void CheckName(string? id) => Require(
         id is null || SafeName.IsValid(id), $"OUTPUT_NAME: '{id}' is not a valid name; {SafeName.Rule}");
+
+    private async Task<SubmitResponse> AcceptAsync(CampaignSubmission submission, Caller caller)
+    {
+        Task<T> StoreAsync<T>(Func<Task<T>> write) => GuardAsync(() => space.RunAsync(caller, tableBytes: 0, write));
+
+        var identity = await StoreAsync(() =>
+        {
+            var pending = _ids.IdentifyAsync(submission, caller, host.Engine);
+            return campaigns.PrecheckAsync(pending, caller.Name, host.Engine);
+        });
+        var response = identity.Existing;
+        if (response is null)
+        {
+            submission = submission with { Id = identity.StoredId };
+            var contentHash = identity.ContentHash;
+            var plan = await GuardAsync(() => plans.CreateAsync(submission, caller.Name));
+            if (WorkerMemory.CheckBudget(plan, host.WorkerBytes) is { } problem)
+            {
+                throw new GridException(GridErrorCode.Invalid, problem) { Shortage = Shortage.WorkerMemory };
+            }
+
+            var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
+            if (await GuardAsync(() => campaigns.NeedsMeasuredSizeAsync(size, plan.Cells.Count)))
+            {
+                size = size with { ResultBytes = ResultSample.MeasureBytes(plan) ?? size.ResultBytes };
+            }
+
+            var layout = ResultLayout.ComputeHash(plan.Campaign);
+
+            // The rounds of a search show no preliminary result.
+            var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
+            response = await StoreAsync(() => campaigns.AcceptAsync(
+                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
+                contentHash, layout, firstCells, caller.IsMonitor));
+            if (response.IsNew)
+            {
+                plans.Add(response.Campaign, contentHash, submission, plan);
+            }
+
+            // From here on, a store that loses the campaign is reported as having lost data.
+            await monitor.TryCheckAsync();
+        }
+
+        log.LogInformation("campaign {Campaign} of {Owner}: {Cells} cells, {State}",
+            response.Campaign, caller.Name, response.Cells, response.IsNew ? "accepted" : "already accepted");
+        dispatcher.NotifyChanged();
+        return response with { Campaign = CampaignIds.ToVisibleId(response.Campaign, caller) };
+    }
 
     /// <summary>
     /// Builds the status that clients receive, including an explanation if no silo can compute the campaign.

@@ -5,6 +5,7 @@ using Orleans.Runtime.GrainDirectory;
 using Orleans.Runtime.Hosting;
 using Orleans.Storage;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
@@ -54,6 +55,7 @@ public static class GridHosting
         services.TryAddSingleton<IJobStore, MemoryStore>();
         services.TryAddSingleton(new AdmissionLimits(int.MaxValue, long.MaxValue));
         services.TryAddSingleton(DivisionPolicy.Default);
+        services.TryAddSingleton<RequestQueue>();
         services.AddSingleton(catalog);
         services.AddSingleton<PlanCache>();
         services.AddSingleton<IClusterRuntime, OrleansRuntime>();

@@ -164,7 +164,8 @@ internal abstract partial class RegisteredInstanceGrain
         {
             var content = (await ReadBodyAsync(latest)).Content;
             var tables = await Tables.ReadAsync(TableReferences.Find(content.Definition));
-            var instance = await Task.Run(() => SnapshotRules.Bind(content, tables, context.Catalog));
+            var instance = await context.Queue.ComputeAsync(
+                Key.Owner, () => SnapshotRules.Bind(content, tables, context.Catalog));
             var assets = instance.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Assets ?? [];
             return earlier with { Factors = assets.ToDictionary(asset => asset.Name, asset => asset.Factor) };
         }

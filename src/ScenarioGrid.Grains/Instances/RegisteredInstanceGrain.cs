@@ -230,7 +230,7 @@ internal abstract partial class RegisteredInstanceGrain(
         InstanceState state, string kind, SnapshotContent content, string hash)
     {
         var tables = await Tables.ReadAsync(TableReferences.Find(content.Definition));
-        var body = await Task.Run(() => CreateBody(content, tables));
+        var body = await context.Queue.ComputeAsync(Key.Owner, () => CreateBody(content, tables));
         state = await RegisterAsync(state, kind);
         var remaining = (await EvictAsync(await ReadAsync(), body.Bytes.Length, tables)).Versions;
         await Tables.WriteAsync(body);

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Kernel.Components;
@@ -8,4 +9,4 @@ namespace ScenarioGrid.Grains.Instances;
 /// <summary>The services that the grains of registered instances use.</summary>
 internal sealed record RegistryContext(
     MonitoringOptions Options, ComponentCatalog Catalog, TimeProvider Time, ISnapshotImporter Importer,
-    ILogger<RegistryService> Log);
+    RequestQueue Queue, ILogger<RegistryService> Log);

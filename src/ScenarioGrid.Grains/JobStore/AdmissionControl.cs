@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using static System.FormattableString;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -12,6 +13,12 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
     /// campaigns that are already running.
     /// </summary>
     private const double MaxStoreUsage = 0.8;
+
+    /// <summary>The share of the memory that other owners leave free which one owner may reserve.</summary>
+    private const double MaxOwnerShare = 0.5;
+
+    /// <summary>The share of the free memory that a sweep may reserve without a measurement.</summary>
+    private const double MaxEstimatedShare = 0.05;
 
     /// <summary>Checks whether a campaign may be accepted.</summary>
     /// <param name="campaigns">The stored campaigns.</param>
@@ -36,16 +43,25 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
 
         var workload = await ReadWorkloadAsync(campaigns, engine);
         CheckQuota(owner, workload);
-        var (queuedCells, reservedBytes) = await campaigns.GetBacklogAsync(workload);
-        if (queuedCells + cells > limits.MaxQueuedCells)
+        var own = campaigns.GetBacklogAsync([.. workload.Where(record => record.Owner == owner)]);
+        var others = campaigns.GetBacklogAsync([.. workload.Where(record => record.Owner != owner)]);
+        await Task.WhenAll(own, others);
+        CheckQueue(owner, (await own).Cells, cells);
+        var reserved = new Reservations((await own).ResultBytes, (await others).ResultBytes);
+        CheckCapacity(await store.GetMemoryUsageAsync(), reserved, cells, size);
+        return new StoreEffect.Require(StoreKeys.Admission, lastAdmission);
+    }
+
+    /// <summary>Returns true if the estimated size of a sweep would reserve a noticeable part of the store.</summary>
+    public async Task<bool> NeedsMeasuredSizeAsync(CellSize size, long cells)
+    {
+        if (cells <= Shard.Capacity)
         {
-            throw new GridException(GridErrorCode.Busy, FormattableString.Invariant(
-                $"the queue has {queuedCells:N0} configurations, and {cells:N0} more would exceed the limit of ")
-                + FormattableString.Invariant($"{limits.MaxQueuedCells:N0}: try later"));
+            return false;
         }
 
-        CheckCapacity(await store.GetMemoryUsageAsync(), reservedBytes, cells, size);
-        return new StoreEffect.Require(StoreKeys.Admission, lastAdmission);
+        var memory = await store.GetMemoryUsageAsync();
+        return memory.Limit > 0 && cells * size.ResultBytes > MaxEstimatedShare * (memory.Limit - memory.Used);
     }
 
     /// <summary>Checks whether the store has room for more results.</summary>
@@ -57,7 +73,7 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         var usage = (memory with { Used = memory.Used + addedBytes }).UsedFraction;
         if (usage > MaxStoreUsage)
         {
-            throw LacksMemory(FormattableString.Invariant(
+            throw LacksMemory(Invariant(
                 $"the store's memory is {100 * usage:0} % full: remove campaigns that have ended, then try again"));
         }
     }
@@ -79,30 +95,52 @@ internal sealed class AdmissionControl(IJobStore store, AdmissionLimits limits)
         }
     }
 
+    /// <summary>Checks the cells that one owner has waiting. Those of other owners do not count.</summary>
+    private void CheckQueue(string owner, long queuedCells, long cells)
+    {
+        var limit = Invariant($"the limit of {limits.MaxQueuedCells:N0} for one owner");
+        if (cells > limits.MaxQueuedCells)
+        {
+            throw new GridException(GridErrorCode.Invalid, Invariant($"{cells:N0} configurations exceed {limit}: ")
+                + "sweep fewer values, or have the operator raise SCENARIOGRID_CELLS_WAITING");
+        }
+
+        if (queuedCells + cells > limits.MaxQueuedCells)
+        {
+            throw new GridException(GridErrorCode.Busy, Invariant($"{owner} has {queuedCells:N0} configurations ")
+                + Invariant($"waiting, and {cells:N0} more would exceed {limit}: try later"));
+        }
+    }
+
     /// <summary>
-    /// Checks whether the new results fit into the store, in addition to the stored results and those that running
-    /// campaigns will add. A full store would stop every campaign.
+    /// Checks whether the new results fit into the owner's share of the store. A full store would stop every campaign,
+    /// and a store that is fully reserved would admit no other owner.
     /// </summary>
-    private static void CheckCapacity(StoreMemory memory, long reservedBytes, long cells, CellSize size)
+    private static void CheckCapacity(StoreMemory memory, Reservations reserved, long cells, CellSize size)
     {
         const double BytesPerMb = 1e6;
         var newBytes = size.GetStoreBytes(cells);
-        var freeBytes = Math.Max(0, memory.Limit - memory.Used - reservedBytes);
+        var share = (long)(MaxOwnerShare * (memory.Limit - memory.Used - reserved.OtherBytes));
+        var freeBytes = Math.Max(0, share - reserved.OwnBytes);
         if (memory.Limit == 0 || newBytes <= freeBytes)
         {
             return;
         }
 
-        var needs = FormattableString.Invariant($"the results need {newBytes / BytesPerMb:N0} MB and the store has ");
-        var fitting = Math.Max(0, freeBytes - size.DecisionBytes) / Math.Max(1, size.ResultBytes);
-        var room = FormattableString.Invariant($", with room for {fitting:N0} of the {cells:N0} configurations");
-        throw newBytes > memory.Limit
-            ? new GridException(GridErrorCode.Invalid, needs + FormattableString.Invariant(
-                $"{memory.Limit / BytesPerMb:N0} MB in total{room}: sweep or store less, or use a larger store"))
-            : LacksMemory(needs + FormattableString.Invariant(
-                $"{freeBytes / BytesPerMb:N0} MB left{room}: remove campaigns that have ended, or try later"));
+        var needs = Invariant($"the results need {newBytes / BytesPerMb:N0} MB, and one owner may reserve half of ");
+        var fitting = Math.Max(0, freeBytes - size.GetStoreBytes(cells: 0)) / Math.Max(1, size.ResultBytes);
+        var room = Invariant($", with room for {fitting:N0} of the {cells:N0} configurations");
+        throw newBytes > MaxOwnerShare * memory.Limit
+            ? new GridException(GridErrorCode.Invalid, needs
+                + Invariant($"the store's {memory.Limit / BytesPerMb:N0} MB{room}: ")
+                + "sweep or store less, or use a larger store")
+            : LacksMemory(needs + Invariant($"the store's free memory, which leaves {freeBytes / BytesPerMb:N0} MB")
+                + $"{room}: remove campaigns that have ended, or try later");
     }
 
     private static GridException LacksMemory(string message) =>
         new(GridErrorCode.Busy, message) { Shortage = Shortage.StoreMemory };
+
+    /// <summary>The memory that running campaigns will still need.</summary>
+    private sealed record Reservations(long OwnBytes, long OtherBytes);
 }

@@ -121,13 +121,13 @@ public sealed record CampaignRecord(
 /// <param name="WorkerBytes">Memory that a worker needs to compute the cell, in bytes.</param>
 public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long ResultBytes, long WorkerBytes = 0)
 {
+    /// <summary>The cell's 10 bytes in its shard record, and the headers of an entry of its own.</summary>
+    internal const int OverheadBytes = 10 + 40;
+
     /// <summary>
     /// The memory for a packed estimate. The examples need 6 to 17 bytes, and the allocator of Redis rounds sizes up.
     /// </summary>
     private const int PackedEstimateBytes = 20;
-
-    /// <summary>The cell's 10 bytes in its shard record, and the headers of an entry of its own.</summary>
-    private const int OverheadBytes = 10 + 40;
 
     /// <summary>The assumed number of cases that measure only the objectives and limits.</summary>
     private const int ReservedCases = 4_000;
@@ -200,11 +200,19 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
 
     /// <summary>Returns the memory that the store needs for a number of cells and the decision, in bytes.</summary>
     public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes + ValueBytes;
+
+    /// <summary>Returns the size with the mean of the stored results, once a shard of them shows it.</summary>
+    internal CellSize WithStoredResults(IReadOnlyDictionary<string, long> counters)
+    {
+        var cells = counters.GetValueOrDefault(CounterNames.Done) - counters.GetValueOrDefault(CounterNames.Failed);
+        var bytes = ResultSample.Allowance * counters.GetValueOrDefault(CounterNames.ResultBytes);
+        return cells < Shard.Capacity ? this : this with { ResultBytes = OverheadBytes + (long)(bytes / cells) };
+    }
 }
 
 /// <summary>The limits on the workload that the grid accepts.</summary>
 /// <param name="MaxCampaignsPerOwner">Maximum number of running campaigns per owner.</param>
-/// <param name="MaxQueuedCells">Maximum number of cells without a result in all campaigns.</param>
+/// <param name="MaxQueuedCells">Maximum number of cells without a result in one owner's campaigns.</param>
 /// <param name="WorkerBytes">
 /// Maximum memory per worker, in bytes, or null for an equal share of the silo's memory.
 /// </param>

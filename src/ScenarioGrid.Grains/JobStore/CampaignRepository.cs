@@ -167,11 +167,19 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <summary>Counts the cells that have no result yet, and the bytes that their results will need.</summary>
     public async Task<(long Cells, long ResultBytes)> GetBacklogAsync(IReadOnlyList<CampaignRecord> active)
     {
-        var counts = await Task.WhenAll(active.Select(r => GetCountersAsync(r.Id)));
-        var cells = active.Zip(counts, (r, c) => r.Cells - c.GetValueOrDefault(CounterNames.Done)
-            + (r.IsRetrying ? c.GetValueOrDefault(CounterNames.Failed) : 0)).ToList();
-        return (cells.Sum(), active.Zip(cells, (r, waiting) => r.Size.GetStoreBytes(waiting)).Sum());
+        var backlogs = await Task.WhenAll(active.Select(async record =>
+        {
+            var counters = await GetCountersAsync(record.Id);
+            var retried = record.IsRetrying ? counters.GetValueOrDefault(CounterNames.Failed) : 0;
+            var cells = record.Cells - counters.GetValueOrDefault(CounterNames.Done) + retried;
+            return (Cells: cells, Bytes: record.Size.WithStoredResults(counters).GetStoreBytes(cells));
+        }));
+        return (backlogs.Sum(backlog => backlog.Cells), backlogs.Sum(backlog => backlog.Bytes));
     }
+
+    /// <inheritdoc cref="AdmissionControl.NeedsMeasuredSizeAsync"/>
+    internal Task<bool> NeedsMeasuredSizeAsync(CellSize size, long cells) =>
+        _admission.NeedsMeasuredSizeAsync(size, cells);
 
     /// <summary>Returns the ready and running tasks of active campaigns, as their coordinators stored them.</summary>
     public async Task<TaskProgress[]> GetProgressAsync(IReadOnlyList<CampaignRecord> active)

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -14,7 +15,7 @@ namespace ScenarioGrid.Grains.Monitors;
 /// <summary>The runs of monitors as ordinary campaigns of their owners, to which the same quotas apply.</summary>
 internal sealed class CampaignRuns(
     ICampaignService service, MonitorCampaigns campaigns, MonitorArchive archive, ComponentCatalog catalog,
-    AdmissionLimits limits, CampaignRepository stored, DecisionMemoryBudget memory) : IMonitorRuns
+    AdmissionLimits limits, CampaignRepository stored, DecisionMemoryBudget memory, RequestQueue queue) : IMonitorRuns
 {
     private const long MaxResultBytes = 256L << 20;
 
@@ -23,27 +24,9 @@ internal sealed class CampaignRuns(
     private const double MaxSweepShare = 0.25;
 
     /// <inheritdoc/>
-    /// <remarks>Binding a campaign and reading its results take time, so they do not use the grain's scheduler.
-    /// </remarks>
-    public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) => Task.Run(async () =>
-    {
-        var cluster = Connect(monitor);
-        if (await cluster.Client.FindAsync(run.Id) is not { } status)
-        {
-            return await SubmitAsync(cluster, monitor, run);
-        }
-
-        if (status.HasEnded && await VerifyAsync(monitor, run) is { } failure)
-        {
-            return failure;
-        }
-
-        var keptBytes = run.IsSweep && status.HasEnded
-            ? new SweepDecision(await BindAsync(monitor, run)).ShortlistBytes
-            : 0;
-        return await memory.RunAsync(
-            monitor.Owner, keptBytes, () => ReadAsync(cluster, status, run), CancellationToken.None);
-    });
+    /// <remarks>Binding a campaign and reading its results take time, so they use the owner's queue.</remarks>
+    public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) =>
+        queue.RunAsync(monitor.Owner, () => AdvanceInQueueAsync(monitor, run));
 
     public async Task<bool> IsDisputedAsync(MonitorRecord monitor, string run) =>
         await Connect(monitor).Client.FindAsync(run) is { Status: RunStatus.Disputed };
@@ -113,6 +96,26 @@ internal sealed class CampaignRuns(
             or GridErrorCode.TableDamaged or GridErrorCode.CampaignDamaged or GridErrorCode.ResultsDamaged
             or GridErrorCode.ResultsDiffer,
     };
+
+    private async Task<RunProgress> AdvanceInQueueAsync(MonitorRecord monitor, PlannedRun run)
+    {
+        var cluster = Connect(monitor);
+        if (await cluster.Client.FindAsync(run.Id) is not { } status)
+        {
+            return await SubmitAsync(cluster, monitor, run);
+        }
+
+        if (status.HasEnded && await VerifyAsync(monitor, run) is { } failure)
+        {
+            return failure;
+        }
+
+        var keptBytes = run.IsSweep && status.HasEnded
+            ? new SweepDecision(await BindAsync(monitor, run)).ShortlistBytes
+            : 0;
+        return await memory.RunAsync(
+            monitor.Owner, keptBytes, () => ReadAsync(cluster, status, run), CancellationToken.None);
+    }
 
     private RemoteCluster Connect(MonitorRecord monitor) => new(service, monitor.GetCaller(), "the cluster", catalog);
 

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Settings;
@@ -12,7 +13,7 @@ namespace ScenarioGrid.Grains.Monitors;
 /// <summary>The implementation of the API of monitors. It checks each request and passes it to a grain.</summary>
 internal sealed class MonitorService(
     IGrainFactory grains, ICampaignService campaignService, MonitorCampaigns campaigns, MonitorArchive archive,
-    MonitorServices services) : IMonitorService
+    MonitorServices services, RequestQueue queue) : IMonitorService
 {
     private const int MaxTextLength = 256 * 1024;
     private const int MaxWebhooks = 8;
@@ -21,33 +22,11 @@ internal sealed class MonitorService(
 
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(366);
 
-    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller) => GuardAsync(async () =>
+    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller) => GuardAsync(() =>
     {
         RequireSubmitter(caller);
         Validate(definition, services.Options);
-        var now = services.Time.GetUtcNow();
-        Require(!InstanceReferences.Find(definition.Text).Any(reference => reference.AsOf > now),
-            "a reference has an asOf that is not in the past; give an earlier time, or remove it");
-        var owner = caller with { Role = Role.Submitter };
-        var hashes = TableReferences.Find(definition.Text);
-        var tables = await TableTransfer.DownloadAsync(campaignService, hashes, campaign: null, owner);
-        var (campaign, inputs) = await Task.Run(() => campaigns.BindAsync(definition.Text, tables, [], owner));
-        var monitor = new MonitorRecord
-        {
-            Owner = caller.Name,
-            Definition = definition,
-            Token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true),
-            Campaign = campaign.Name,
-            HasSweep = HasSweep(campaign),
-            Tables = tables.All.ToDictionary(table => table.Hash, table => table.Bytes.Length),
-            Observed = new Observation(inputs),
-            Since = now,
-        };
-        var grain = GetGrain(MonitorKey.From(monitor));
-        monitor = monitor with { Token = (await grain.CreateAsync(monitor)).Token };
-        await archive.WriteTablesAsync(monitor, tables);
-        await grain.StartAsync(monitor);
-        return await grain.GetStatusAsync();
+        return queue.RunRequestAsync(caller.Name, () => CreateAsync(definition, caller));
     });
 
     public Task<MonitorStatus[]> ListAsync(Caller caller) => GuardAsync<MonitorStatus[]>(async () =>
@@ -144,6 +123,33 @@ internal sealed class MonitorService(
             throw new GridException(
                 GridErrorCode.StoreDown, $"the monitor or its storage is unavailable ({e.GetType().Name})");
         }
+    }
+
+    private async Task<MonitorStatus> CreateAsync(MonitorDefinition definition, Caller caller)
+    {
+        var now = services.Time.GetUtcNow();
+        Require(!InstanceReferences.Find(definition.Text).Any(reference => reference.AsOf > now),
+            "a reference has an asOf that is not in the past; give an earlier time, or remove it");
+        var owner = caller with { Role = Role.Submitter };
+        var hashes = TableReferences.Find(definition.Text);
+        var tables = await TableTransfer.DownloadAsync(campaignService, hashes, campaign: null, owner);
+        var (campaign, inputs) = await campaigns.BindAsync(definition.Text, tables, [], owner);
+        var monitor = new MonitorRecord
+        {
+            Owner = caller.Name,
+            Definition = definition,
+            Token = RandomNumberGenerator.GetHexString(TokenLength, lowercase: true),
+            Campaign = campaign.Name,
+            HasSweep = HasSweep(campaign),
+            Tables = tables.All.ToDictionary(table => table.Hash, table => table.Bytes.Length),
+            Observed = new Observation(inputs),
+            Since = now,
+        };
+        var grain = GetGrain(MonitorKey.From(monitor));
+        monitor = monitor with { Token = (await grain.CreateAsync(monitor)).Token };
+        await archive.WriteTablesAsync(monitor, tables);
+        await grain.StartAsync(monitor);
+        return await grain.GetStatusAsync();
     }
 
     private IMonitorGrain GetGrain(MonitorKey key) => grains.GetGrain<IMonitorGrain>(key.ToString());

@@ -84,7 +84,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "table-megabytes-per-owner", "128", "MiB of tables, such as price series, that one owner may have stored");
 
     public static Setting CellsWaiting { get; } = new(
-        "cells-waiting", "5000000", "maximum number of queued configurations over all campaigns");
+        "cells-waiting", "5000000", "maximum number of queued configurations of one owner");
 
     public static Setting VerifiedPercent { get; } = new(
         "verified-percent", "2",

@@ -41,7 +41,7 @@ internal static class CampaignRoutes
         changing.MapPost("", SubmitAsync).Produces<SubmitDocument>(202).ProducesErrors(400, 409, 413, 429)
             .WithName("submitCampaign")
             .WithSummary("Submits the campaign file in the body. The response is sent once the campaign is stored.")
-            .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml();
+            .RunInQueue().RequireRateLimiting(RequestLimits.Submit).AcceptsYaml();
         changing.MapPost("{id}/cancel", CancelAsync).Produces<CampaignDocument>().ProducesErrors(404)
             .WithName("cancelCampaign").WithSummary("Cancels a running campaign. Its results stay readable.");
         changing.MapPost("{id}/retry", RetryAsync).Produces<CampaignDocument>().ProducesErrors(404, 409)

@@ -33,7 +33,7 @@ internal static class MonitorRoutes
         changing.MapPut("{id}", AddAsync).ProducesErrors(400, 404, 409, 413).WithName("addMonitor")
             .WithSummary("Adds or updates a monitor for the campaign file in the body. Each webhook is a name that the "
                 + "operator configured, not a URL.")
-            .RequireRateLimiting(RequestLimits.Submit).AcceptsYaml();
+            .RunInQueue().RequireRateLimiting(RequestLimits.Submit).AcceptsYaml();
         changing.MapPost("{id}/pause", PauseAsync).ProducesErrors(404).WithName("pauseMonitor")
             .WithSummary("Pauses a monitor and cancels its runs.");
         changing.MapPost("{id}/resume", ResumeAsync).ProducesErrors(404).WithName("resumeMonitor")

@@ -43,7 +43,7 @@ internal static class EditorRoutes
             var problems = new DiagnosticBag();
             var campaign = await BindAsync(cache, http, await CampaignRoutes.ReadBodyAsync(http), problems);
             return Results.Text(Describe(campaign, problems, FindFiles(http)), "application/json");
-        });
+        }).RunInQueue();
         app.MapPost("/what-if/time", async (HttpContext http, CancellationToken _) =>
         {
             // There is no estimate for a cluster, because the time depends on its other campaigns.
@@ -92,6 +92,8 @@ internal static class EditorRoutes
     internal static async Task<Campaign?> BindAsync(
         RunCache cache, HttpContext http, byte[] text, DiagnosticBag problems)
     {
+        // The client may have left while the request waited in the queue.
+        http.RequestAborted.ThrowIfCancellationRequested();
         var yaml = Encoding.UTF8.GetString(text);
         var tables = await cache.Source.FindTablesAsync(TableReferences.Find(yaml), http.Caller());
         var instances = FindInstances(http);

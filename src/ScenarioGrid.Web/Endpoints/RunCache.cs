@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
@@ -42,6 +43,9 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 
     /// <summary>The time for which a rendered page is reused if the runs do not change.</summary>
     private static readonly TimeSpan PageLifetime = TimeSpan.FromSeconds(10);
+
+    /// <summary>Analyses have a queue of their own, so that a long report delays no submission.</summary>
+    private readonly RequestQueue _analyses = new();
 
     private readonly ConcurrentDictionary<Caller, SemaphoreSlim> _listLocks = [];
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _computeLocks = [];
@@ -194,8 +198,9 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             var started = time.GetTimestamp();
 
             // The computation continues if the request is aborted, because the next request can use the result.
-            using var folder = await source.OpenAsync(run.Summary.Id, caller, CancellationToken.None);
-            var value = await Task.Run(() => compute(folder), CancellationToken.None);
+            using var folder = await _analyses.RunAsync(
+                caller.Name, () => source.OpenAsync(run.Summary.Id, caller, CancellationToken.None));
+            var value = await _analyses.ComputeAsync(caller.Name, () => compute(folder));
             var until = time.GetUtcNow() + ReuseFactor * time.GetElapsedTime(started);
             AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value)));
             return value;

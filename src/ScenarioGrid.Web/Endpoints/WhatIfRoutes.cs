@@ -28,7 +28,7 @@ internal static class WhatIfRoutes
         {
             var view = await WhatIfLoader.LoadAsync(cache, http, WhatIfChoice.Read(http.Request.Query));
             return http.Page<WhatIfPage, WhatIfView>(view);
-        });
+        }).RunInQueue();
         app.MapPost(PageUrls.WhatIf, async (HttpContext http, CancellationToken cancellationToken) =>
         {
             http.RequireSubmitter();
@@ -42,12 +42,12 @@ internal static class WhatIfRoutes
                 var view = await WhatIfLoader.LoadAsync(cache, http, choice);
                 return http.Page<WhatIfPage, WhatIfView>(view with { Error = view.Error ?? e.Message });
             }
-        }).RequireRateLimiting(RequestLimits.Submit);
+        }).RequireRateLimiting(RequestLimits.Submit).RunInQueue();
         app.MapPost($"{PageUrls.WhatIf}/live", async (HttpContext http, CancellationToken cancellationToken) =>
         {
             var choice = WhatIfChoice.Read(await http.Request.ReadFormAsync(cancellationToken));
             await WhatIfStream.RespondAsync(cache, http, stop => StreamAsync(cache, http, choice, stop));
-        }).DisableRequestTimeout();
+        }).RunInQueue().DisableRequestTimeout();
     }
 
     private static async Task<IResult> StartAsync(RunCache cache, HttpContext http, WhatIfChoice choice)

@@ -28,7 +28,7 @@ internal static class WhatIfStream
     /// <summary>Maps the route. The caller adds the authorisation of its server.</summary>
     public static RouteHandlerBuilder MapWhatIfStream(this IEndpointRouteBuilder app, RunCache cache) =>
         app.MapPost(Path, (HttpContext http, CancellationToken _) =>
-            RespondAsync(cache, http, stop => StreamAsync(cache, http, stop)));
+            RespondAsync(cache, http, stop => StreamAsync(cache, http, stop))).RunInQueue();
 
     /// <summary>Adds the authorisation, the timeout and the description that the route has on a silo.</summary>
     public static void ConfigureForSilo(this RouteHandlerBuilder route)

@@ -13,6 +13,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using OpenTelemetry.Metrics;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Web.Api;
 using ScenarioGrid.Web.Endpoints;
@@ -45,6 +46,7 @@ public static class HttpApi
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => Configure(kestrel, http));
         services.AddSingleton(http);
         services.TryAddSingleton(TimeProvider.System);
+        services.TryAddSingleton<RequestQueue>();
         services.AddSingleton<AuditLog>();
         services.AddSingleton(new StreamLimit(limits.MaxStreams));
         services.AddSingleton(s => new FailureLimit(limits.FailuresPerMinute, s.GetRequiredService<TimeProvider>()));
@@ -56,11 +58,10 @@ public static class HttpApi
             .AddScheme<AuthenticationSchemeOptions, TokenAuthentication>(TokenAuthentication.SchemeName, null);
         Callers.AddPolicies(services.AddAuthorizationBuilder());
         services.AddRateLimiter(o => RequestLimits.Configure(o, limits));
-        services.AddRequestTimeouts(o => o.DefaultPolicy = new RequestTimeoutPolicy
+        services.AddRequestTimeouts(options =>
         {
-            Timeout = limits.RequestTimeout,
-            WriteTimeoutResponse = c => HttpProblem.WriteAsync(
-                c, GridErrorCode.Timeout, GridFault.TimeoutDetail),
+            options.DefaultPolicy = CreateTimeout(limits.RequestTimeout);
+            options.AddPolicy(RequestLimits.Binding, CreateTimeout(limits.BindingTimeout));
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);
@@ -128,6 +129,12 @@ public static class HttpApi
         kestrel.Limits.MinResponseDataRate = new(MinBytesPerSecond, http.Limits.SlowBodyGracePeriod);
         kestrel.Listen(http.Address, http.Port, o => o.Protocols = HttpProtocols.Http1);
     }
+
+    private static RequestTimeoutPolicy CreateTimeout(TimeSpan timeout) => new()
+    {
+        Timeout = timeout,
+        WriteTimeoutResponse = http => HttpProblem.WriteAsync(http, GridErrorCode.Timeout, GridFault.TimeoutDetail),
+    };
 
     private static AcceptedTokens CreateAccess(IServiceProvider services)
     {

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Security;
@@ -38,6 +39,7 @@ public static class PageServer
         builder.Services.AddRouting();
         builder.Services.AddSingleton(_ => new EditorFiles(runs.Source.Catalog, dataFolder));
         builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = ShutdownTimeout);
+        builder.Services.AddSingleton<RequestQueue>();
         addServices?.Invoke(builder.Services);
         var app = builder.Build();
         app.UseSecurityHeaders();

@@ -23,6 +23,9 @@ public sealed record HttpLimits
     /// <summary>The timeout of a request. It does not apply to event streams.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>The timeout of a submission, including its wait for other bindings.</summary>
+    public TimeSpan BindingTimeout { get; init; } = Client.Contracts.BindingTimeout.Value;
+
     /// <summary>The time within which a client must send its headers.</summary>
     public TimeSpan HeaderTimeout { get; init; } = TimeSpan.FromSeconds(10);
 

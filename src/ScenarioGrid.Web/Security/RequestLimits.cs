@@ -17,6 +17,9 @@ internal static class RequestLimits
     /// <summary>The policy for the routes that start work, such as campaigns and refreshes.</summary>
     public const string Submit = "submit";
 
+    /// <summary>The timeout policy for the routes that bind a campaign.</summary>
+    public const string Binding = "binding";
+
     private const int Segments = 6;
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(1);
 

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
 
 namespace ScenarioGrid.Web.Security;
 
@@ -26,6 +27,19 @@ internal static class SecurityHeaders
             context.Response.Headers[name] = value;
         }
 
+        context.Response.OnStarting(DisableProxyBufferAsync, context.Response);
         return next(context);
     });
+
+    /// <summary>Marks an event stream. By default, nginx would hold its events back until the stream ends.</summary>
+    private static Task DisableProxyBufferAsync(object state)
+    {
+        var response = (HttpResponse)state;
+        if (response.ContentType?.StartsWith("text/event-stream", StringComparison.Ordinal) == true)
+        {
+            response.Headers["X-Accel-Buffering"] = "no";
+        }
+
+        return Task.CompletedTask;
+    }
 }

@@ -66,17 +66,19 @@ public sealed class CampaignRepositoryTests
     {
         var limited = new CampaignRepository(
             _grid.Store, new AdmissionLimits(MaxCampaignsPerOwner: 2, MaxQueuedCells: 100));
-        await limited.AcceptAsync(JobStoreFixture.Submission("a"), "a", cells: 40, "ann", engine: "1");
-        await limited.AcceptAsync(JobStoreFixture.Submission("b"), "b", cells: 40, "ann", engine: "1");
+        Task<SubmitResponse> SubmitAsync(string text, string owner, long cells) =>
+            limited.AcceptAsync(JobStoreFixture.Submission(text), text, cells, owner, engine: "1");
+        async Task<GridErrorCode> RejectAsync(string owner, long cells) =>
+            (await Assert.ThrowsAsync<GridException>(() => SubmitAsync("refused", owner, cells))).Code;
 
-        // Ann has reached her limit of two campaigns, and the queue has room for only 20 more cells.
-        foreach (var (owner, cells) in new[] { ("ann", 1L), ("bob", 21L) })
-        {
-            Assert.Equal(GridErrorCode.Busy, (await Assert.ThrowsAsync<GridException>(
-                () => limited.AcceptAsync(JobStoreFixture.Submission("c"), "c", cells, owner, engine: "1"))).Code);
-        }
+        await SubmitAsync("a", "ann", 80);
+        Assert.Equal(GridErrorCode.Busy, await RejectAsync("ann", 21));
+        await SubmitAsync("b", "ann", 10);
+        Assert.Equal(GridErrorCode.Busy, await RejectAsync("ann", 1));
 
-        Assert.True((await limited.AcceptAsync(JobStoreFixture.Submission("c"), "c", 20, "bob", "1")).IsNew);
+        // Ann's work takes nothing from the quota of another owner. Waiting would not help a larger campaign.
+        Assert.Equal(GridErrorCode.Invalid, await RejectAsync("bob", 101));
+        Assert.True((await SubmitAsync("c", "bob", 100)).IsNew);
     }
 
     [Fact]

@@ -14,7 +14,7 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(server.Address), "sg:test:");
         var campaigns = new CampaignRepository(
-            store, new AdmissionLimits(MaxCampaignsPerOwner: 3, MaxQueuedCells: 100));
+            store, new AdmissionLimits(MaxCampaignsPerOwner: 3, MaxQueuedCells: 50));
         var accepted = await Task.WhenAll(Enumerable.Range(0, 20).Select(async n =>
         {
             try
@@ -28,8 +28,8 @@ public sealed class AdmissionControlTests(RedisServer server) : IClassFixture<Re
             }
         }));
         var active = await campaigns.ListAsync(isActive: true);
-        Assert.Equal((5, 5), (accepted.Count(isNew => isNew), active.Count));
-        Assert.All(active.GroupBy(c => c.Owner), own => Assert.InRange(own.Count(), 2, 3));
+        Assert.Equal((4, 4), (accepted.Count(isNew => isNew), active.Count));
+        Assert.All(active.GroupBy(c => c.Owner), own => Assert.Equal(2, own.Count()));
     }
 
     [Fact]

@@ -84,14 +84,29 @@ public sealed class FullStoreTests : IAsyncLifetime
         Task<SubmitResponse> SubmitAsync(string text, long cells) =>
             campaigns.AcceptAsync(Submission(text), text, cells, "ann", "1", new CellSize(1, 1, 1000));
 
-        Assert.True((await SubmitAsync("a", 4000)).IsNew);
-        var rejection = await Assert.ThrowsAsync<GridException>(() => SubmitAsync("b", 4000));
+        Assert.True((await SubmitAsync("a", 2000)).IsNew);
+        var rejection = await Assert.ThrowsAsync<GridException>(() => SubmitAsync("b", 2000));
         Assert.Equal(GridErrorCode.Busy, rejection.Code);
-        Assert.StartsWith("the results need 4 MB and the store has ", rejection.Message, StringComparison.Ordinal);
+        Assert.StartsWith("the results need 2 MB, ", rejection.Message, StringComparison.Ordinal);
         Assert.Equal(
-            GridErrorCode.Invalid, (await Assert.ThrowsAsync<GridException>(() => SubmitAsync("c", 9000))).Code);
+            GridErrorCode.Invalid, (await Assert.ThrowsAsync<GridException>(() => SubmitAsync("c", 4500))).Code);
         await campaigns.CancelAsync("a-01", "room");
-        Assert.True((await SubmitAsync("b", 4000)).IsNew);
+        Assert.True((await SubmitAsync("b", 2000)).IsNew);
+    }
+
+    [SkippableFact]
+    public async Task The_largest_campaign_of_one_owner_leaves_room_for_another_owner()
+    {
+        await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(_server.Address), "sg:test:");
+        var campaigns = new CampaignRepository(store, new AdmissionLimits(MaxCampaignsPerOwner: 100));
+        var size = new CellSize(1, 1, 1000);
+        for (var cells = 8192; cells > 0; cells /= 2)
+        {
+            var accepted = campaigns.AcceptAsync(Submission($"{cells}"), "large", cells, "mallory", "1", size);
+            Assert.True(await Record.ExceptionAsync(() => accepted) is null or GridException);
+        }
+
+        Assert.True((await campaigns.AcceptAsync(Submission("a"), "small", 1000, "ann", "1", size)).IsNew);
     }
 
     [SkippableFact]
@@ -99,7 +114,7 @@ public sealed class FullStoreTests : IAsyncLifetime
     {
         await using var store = await RedisStore.OpenAsync(RedisOptions.Parse(_server.Address), "sg:test:");
         var campaigns = new CampaignRepository(store, new AdmissionLimits());
-        var size = new CellSize(1, 1, 1000) { DecisionBytes = 4_000_000 };
+        var size = new CellSize(1, 1, 1000) { DecisionBytes = 2_000_000 };
         await campaigns.AcceptAsync(Submission("a"), "a", 10, "ann", "1", size);
 
         var rejection = await Assert.ThrowsAsync<GridException>(

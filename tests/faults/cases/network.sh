@@ -104,7 +104,12 @@ case_F10() {
     stop_progress_monitor
     stall=$(stall_ms)
     expect_max "longest stall with $rule in s" "$(to_seconds "$stall")" "$stall_bound"
-    expect_max "time with $rule, % of the fault-free time" "$(percent_of "$(duration_ms)" "$baseline_ms")" 300
+    if [[ $rule == delay=* ]]; then
+      # A delay adds time for each round trip of 160 ms, however fast the CPU is.
+      expect_max "round trips added by $rule" "$((($(duration_ms) - baseline_ms) / 160))" 250
+    else
+      expect_max "time with $rule, % of the fault-free time" "$(percent_of "$(duration_ms)" "$baseline_ms")" 300
+    fi
     check_campaign 1 "$id"
     [ "$rule" != loss=0.05 ] || expect_equal "silos evicted at 5 % loss" "$(count_evictions)" 0
     : >"$work/switch.rules"

@@ -129,7 +129,7 @@ internal static class SubmitCommand
                     preliminary.PrintNew();
                 }
 
-                progress.Show(latest, await silos.GetAsync());
+                progress.Show(latest, await silos.GetAsync(latest));
             }
 
             var sweep = new FollowedSweep(new RemoteRun(link.Client, folder), ShowAsync);

@@ -103,7 +103,7 @@ internal static class WatchCommand
                 }
                 else if (total == 1)
                 {
-                    progress.Show(status, await silos.GetAsync());
+                    progress.Show(status, await silos.GetAsync(status));
                 }
             }
 

@@ -102,6 +102,7 @@ public class EventRoutesTests
         {
             open.Add(await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead));
             Assert.Equal("text/event-stream", open[i].Content.Headers.ContentType!.MediaType);
+            Assert.Equal(["no"], open[i].Headers.GetValues("X-Accel-Buffering"));
         }
 
         using var fifth = await client.GetAsync(Events, HttpCompletionOption.ResponseHeadersRead);

@@ -145,9 +145,12 @@ public sealed class LimitTests
     {
         await using var server = await TestApiServer.StartAsync(new(), hasTokens: false);
         using var client = server.CreateClient(null);
-        var responses = await Task.WhenAll(Enumerable.Range(0, 60).Select(
-            _ => client.PostAsync(Campaigns, new StringContent("x"))));
-        Assert.All(responses, a => Assert.Equal(HttpStatusCode.Accepted, a.StatusCode));
+        for (var request = 0; request < 60; request++)
+        {
+            using var response = await client.PostAsync(Campaigns, new StringContent("x"));
+            Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
+        }
+
         Assert.All(server.Service.Submissions, s => Assert.Equal(Caller.Local, s.Caller));
     }
 

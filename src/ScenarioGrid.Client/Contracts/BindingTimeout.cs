@@ -1,0 +1,14 @@
+using System.Globalization;
+
+namespace ScenarioGrid.Client.Contracts;
+
+/// <summary>The timeout of a request that binds a campaign. Thousands of instances exceed that of other requests.
+/// </summary>
+public static class BindingTimeout
+{
+    /// <summary>The timeout in the format of Orleans' attributes.</summary>
+    public const string Text = "00:02:00";
+
+    /// <summary>The timeout.</summary>
+    public static TimeSpan Value { get; } = TimeSpan.Parse(Text, CultureInfo.InvariantCulture);
+}
