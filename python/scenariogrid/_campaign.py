@@ -57,7 +57,10 @@ class Run:
 
     @property
     def configurations(self) -> pd.DataFrame:
-        """One row per configuration: its settings, objectives and worst figure of each limit, verdict and reason."""
+        """One row per configuration: its settings, objectives and worst figure of each limit, verdict and reason.
+
+        A large sweep has only its shortlist here. ``report["counts"]["omitted"]`` is the number of the others.
+        """
         names = [metric["name"] for metric in self.report["objectives"] + self.report["limits"]]
         rows = [
             {

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -7,22 +8,30 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis;
 
-/// <summary>The results of a campaign that <see cref="CampaignRunner"/> has run, and their analysis.</summary>
+/// <summary>The results of a campaign that has run in this process or on a cluster, and their analysis.</summary>
 public sealed class CampaignResult
 {
-    private readonly IReadOnlyList<CellResult> _sweepResults;
+    private readonly Dictionary<long, CellResult> _resultByCell;
 
-    internal CampaignResult(
-        Campaign campaign, IReadOnlyList<CellResult> results, DecisionEvidence evidence, RunAssessment assessment)
+    /// <summary>Analyses a completed campaign.</summary>
+    /// <param name="decision">The decision, to which every result has been added.</param>
+    /// <param name="evidence">The evidence for it.</param>
+    /// <param name="resultHash">The hash of the sweep's results.</param>
+    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
+    /// <param name="swept">The results of all cells, or null to keep only the shortlist.</param>
+    public CampaignResult(
+        SweepDecision decision, DecisionEvidence evidence, string resultHash, long disputedCells = 0,
+        IEnumerable<CellResult>? swept = null)
     {
-        var state = new DecisionState(campaign, results, evidence);
-        _sweepResults = results;
+        var state = decision.GetState(evidence);
         Campaign = state.Campaign;
         Grid = state.Grid;
-        Results = state.Results;
+        Results = [.. state.Results.UnionBy(swept ?? [], result => result.Cell).OrderBy(result => result.Cell)];
+        _resultByCell = Results.ToDictionary(result => result.Cell);
         Evidence = evidence;
-        Frontier = Frontier.Compute(Campaign, Grid, Results, evidence);
-        Assessment = assessment;
+        Frontier = decision.ComputeFrontier(state);
+        Assessment = decision.Assess(evidence, isFinished: true, disputedCells);
+        ResultHash = resultHash;
     }
 
     /// <summary>The simulations after the sweep, such as attackers' best tactics and the effects of defaults.</summary>
@@ -34,29 +43,31 @@ public sealed class CampaignResult
     /// <summary>The configurations of the campaign, by cell number.</summary>
     public CellGrid Grid { get; }
 
-    /// <summary>The result of every cell, indexed by cell number.</summary>
+    /// <summary>The results in cell order. Of a large sweep on a cluster, they are those of its shortlist.</summary>
     public IReadOnlyList<CellResult> Results { get; }
 
     /// <summary>The Pareto frontier, the recommended configuration and the sensitivities.</summary>
+    /// <remarks>For a large sweep, it has only the cells on the shortlist, and no Pareto frontier.</remarks>
     public Frontier Frontier { get; }
 
     /// <summary>The verdict of the run and the reasons for it.</summary>
     public RunAssessment Assessment { get; }
 
     /// <summary>The SHA-256 hash of the sweep's results. <c>scenariogrid run</c> reports the same hash.</summary>
-    public string ResultHash => field ??= CellResult.Hash(_sweepResults);
+    public string ResultHash { get; }
 
     /// <summary>Returns a statistic of a measure in the base case, in base units such as USD and seconds.</summary>
     /// <param name="cell">The cell number.</param>
     /// <param name="name">The measure and the statistic, as in a campaign file: <c>vaults.badDebt.es99</c>.</param>
     /// <exception cref="ArgumentException">The campaign has no such cell, measure or statistic.</exception>
-    /// <exception cref="InvalidOperationException">The cell could not be computed.</exception>
+    /// <exception cref="InvalidOperationException">The cell has an error, or is not among the results.</exception>
     public Estimate GetEstimate(long cell, string name)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(cell);
-        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(cell, Results.Count);
+        ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(cell, Grid.Count);
         var (measure, statistic) = Find(name);
-        var result = Results[(int)cell];
+        var result = _resultByCell.GetValueOrDefault(cell) ?? throw new InvalidOperationException(
+            $"Cell {cell} is not on the shortlist. Read all results of the campaign from its cluster.");
         return result.Error is null
             ? result.At(measure, statistic, Campaign.Statistics.Count)
             : throw new InvalidOperationException($"Cell {cell} could not be computed: {result.Error}");

@@ -60,9 +60,8 @@ public static class CampaignRunner
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         var decision = SweepDecision.Create(campaign, results);
         var cases = new LocalCaseRunner(campaign, parallel) { Recordings = recordings, Rate = sweep.Rate };
-        var evidence = decision.GatherEvidence(cases, forReport: false, cancellationToken);
-        var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
-        return new CampaignResult(campaign, results, evidence, assessment);
+        var evidence = decision.GatherEvidence(cases, cell => results[cell], forReport: false, cancellationToken);
+        return new CampaignResult(decision, evidence, CellResult.Hash(results), swept: results);
     }
 
     private static void Validate(CampaignRunOptions options)

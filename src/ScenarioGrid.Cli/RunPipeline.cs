@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Cli.Output;
@@ -35,12 +34,10 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
             if (await sweep.RunAsync(stop))
             {
                 // A silo delivers the evidence with the results.
-                var evidence = StoredDecision.Read(run, run.ResultHash) ?? await DecideAsync(stop);
-                if (!run.IsLarge)
-                {
-                    outcome = await AssessAsync(evidence, stop);
-                    RunWriter.Write(run, outcome);
-                }
+                var hash = await Cancellable.RunAsync(() => run.ResultHash, stop);
+                var evidence = StoredDecision.Read(run, hash) ?? await DecideAsync(stop);
+                outcome = await AssessAsync(evidence, stop);
+                RunWriter.Write(run, outcome);
             }
 
             sweep.RecordEnd();
@@ -68,12 +65,12 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     /// <summary>Computes and stores the map of the reported configuration, if the run can have one.</summary>
     public static async Task<RunOutcome> AddMapAsync(RunFolder folder, RunOutcome outcome, ParallelOptions options)
     {
-        if (outcome.Assessment.Status is RunStatus.Incomplete or RunStatus.Disputed)
+        if (outcome.Assessment.IsUnreliable)
         {
             return outcome;
         }
 
-        var state = new DecisionState(folder.Campaign, folder.Results, outcome.Evidence);
+        var state = folder.Digest.Decision.GetState(outcome.Evidence);
         var runner = new LocalCaseRunner(folder.Campaign, options) { Rate = folder.Manifest.GetSweepRate() };
         var map = await Task.Run(() => StressMapper.Compute(state, runner), options.CancellationToken);
         StoredMap.Save(folder, StoredMap.Write(map, outcome.Provenance.ResultHash));
@@ -91,7 +88,7 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
                 CountPathTicks = run.Work.Add, Rate = run.Manifest.GetSweepRate(),
             };
             using var cases = new StoredCaseRunner(run, runner);
-            return SweepDecision.Create(run.Campaign, run.Read()).GatherEvidence(cases, forReport: true, stop);
+            return run.Digest.Decision.GatherEvidence(cases, cell => run.Find(cell)!, forReport: true, stop);
         }
 
         var evidence = await Cancellable.RunAsync(Gather, stop);

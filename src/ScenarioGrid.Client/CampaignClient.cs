@@ -1,9 +1,12 @@
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Client;
 
@@ -32,6 +35,44 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     /// <exception cref="GridException">INVALID, CONFLICT, BUSY, FORBIDDEN.</exception>
     public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, TableSet? tables = null) =>
         TableTransfer.SubmitAsync(service, submission, tables ?? TableSet.Empty, caller);
+
+    /// <summary>Submits a campaign, and withdraws it if the cluster has another build of one of its plug-ins.</summary>
+    /// <remarks>Silos can differ, so the build is known only after one of them has accepted the campaign.</remarks>
+    /// <exception cref="ClusterConnectionException">The cluster lacks a plug-in or has another build.</exception>
+    public async Task<SubmitResponse> SubmitCheckedAsync(CampaignSubmission submission, Campaign campaign)
+    {
+        var plugins = campaign.GetUsedPlugins();
+        SubmitResponse response;
+        try
+        {
+            response = await SubmitAsync(submission, campaign.Tables);
+        }
+        catch (GridException e) when (plugins.Count > 0 && e.Message.Contains("UNKNOWN_KIND", StringComparison.Ordinal))
+        {
+            var needed = string.Join(" and ", plugins.Select(plugin => plugin.Id));
+            throw new ClusterConnectionException(ConnectionFailure.PluginMismatch,
+                $"PLUGIN_MISSING: {campaign.Name} uses kinds of {needed} that the cluster does not have. "
+                + "Start all of its silos with --plugin and the same build.");
+        }
+
+        if (plugins.Count == 0)
+        {
+            return response;
+        }
+
+        var status = await GetStatusAsync(response.Campaign);
+        if (campaign.FindPluginMismatch(status.Engine) is not { } mismatch)
+        {
+            return response;
+        }
+
+        if (response.IsNew)
+        {
+            await DiscardAsync(response.Campaign, "its submitter has another build of a plug-in");
+        }
+
+        throw new ClusterConnectionException(ConnectionFailure.PluginMismatch, mismatch);
+    }
 
     /// <summary>Returns the status of a campaign.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, STORE_LOST, STORE_DOWN.</exception>
@@ -124,6 +165,51 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
         return CollectAsync(status.Campaign, reader, status, results, stop);
     }
 
+    /// <summary>Reads the results that a campaign has now, in cell order. One shard is in memory at a time.</summary>
+    /// <remarks>The results are not compared with the campaign's hash.</remarks>
+    /// <param name="status">The campaign's current status.</param>
+    /// <param name="stop">Cancels the read.</param>
+    public async IAsyncEnumerable<CellResult> ReadInOrderAsync(
+        CampaignStatus status, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var earlyShards = (status.FirstCells ?? []).Select(cell => cell / Shard.Capacity).ToHashSet();
+        var hasReachedEnd = false;
+        for (var shard = 0; shard < Shard.CountShards(status.Cells); shard++)
+        {
+            if (hasReachedEnd && !earlyShards.Contains(shard))
+            {
+                continue;
+            }
+
+            var results = await new ResultReader(service, status.Campaign, caller).ReadLatestAsync(shard, stop);
+
+            // Shards are started in order, apart from those of the first cells.
+            hasReachedEnd |= results.Count == 0 && !status.HasEnded;
+            foreach (var result in results.Values)
+            {
+                yield return result;
+            }
+        }
+    }
+
+    /// <summary>Reads the results that a campaign has now into their shortlist, and verifies a completed campaign.
+    /// </summary>
+    /// <param name="status">The campaign's current status.</param>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="stop">Cancels the read.</param>
+    /// <exception cref="GridException">RESULTS_DAMAGED, RESULTS_DIFFER.</exception>
+    public async Task<SweepDigest> ReadDigestAsync(CampaignStatus status, Campaign campaign, CancellationToken stop)
+    {
+        var digest = await SweepDigest.ReadAsync(campaign, ReadInOrderAsync(status, stop));
+        if (status.State == CampaignState.Completed)
+        {
+            CheckCount(status, digest.Count);
+            CheckHash(status, digest.Hash);
+        }
+
+        return digest;
+    }
+
     /// <summary>Simulates the cells of a campaign without its decision, and leaves nothing on the cluster.</summary>
     /// <remarks>While it runs, it counts towards the owner's quota as any campaign does.</remarks>
     /// <param name="campaign">The campaign.</param>
@@ -177,27 +263,32 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
             return;
         }
 
-        var missing = status.Cells - results.Count;
-        if (missing > 0)
+        CheckCount(status, results.Count);
+        if (status.ResultHash is not null && status.ResultHash != results.ComputeHash())
+        {
+            // The grid replaces the results of a faulty silo, possibly in shards that this client has already read.
+            await ReadAsync(new ResultReader(service, campaign, caller), status, results, stop);
+            CheckHash(status, results.ComputeHash());
+        }
+    }
+
+    private void CheckCount(CampaignStatus status, long collected)
+    {
+        if (collected < status.Cells)
         {
             var clusterOption = address is null ? "" : $" --cluster {address}";
             throw new GridException(GridErrorCode.ResultsDamaged, FormattableString.Invariant(
-                $"{missing} results of {campaign} from {address ?? "the grid"} are damaged; ")
-                + $"recompute them with: scenariogrid retry {campaign}{clusterOption}");
+                $"{status.Cells - collected} results of {status.Campaign} from {address ?? "the grid"} are damaged; ")
+                + $"recompute them with: scenariogrid retry {status.Campaign}{clusterOption}");
         }
+    }
 
-        if (status.ResultHash is not { } auditedHash || auditedHash == results.ComputeHash())
-        {
-            return;
-        }
-
-        // The grid replaces the results of a faulty silo, possibly in shards that this client has already read.
-        await ReadAsync(new ResultReader(service, campaign, caller), status, results, stop);
-        var collectedHash = results.ComputeHash();
-        if (collectedHash != auditedHash)
+    private static void CheckHash(CampaignStatus status, string collectedHash)
+    {
+        if (status.ResultHash is { } auditedHash && collectedHash != auditedHash)
         {
             throw new GridException(GridErrorCode.ResultsDiffer,
-                $"the collected results of {campaign} hash to {collectedHash[..ShownHashLength]}, those of the "
+                $"the collected results of {status.Campaign} hash to {collectedHash[..ShownHashLength]}, those of the "
                 + $"cluster to {auditedHash[..ShownHashLength]}; delete the local copy and fetch them again");
         }
     }
@@ -234,7 +325,7 @@ internal sealed class ResultReader(
     /// <param name="hasEnded">True if the campaign has ended. All remaining shards are then read.</param>
     /// <param name="stop">Cancels the read.</param>
     public async IAsyncEnumerable<IReadOnlyList<CellResult>> ReadAsync(
-        long cells, bool hasEnded, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
+        long cells, bool hasEnded, [EnumeratorCancellation] CancellationToken stop)
     {
         foreach (var shard in _readPositions.Keys.ToList())
         {
@@ -263,8 +354,24 @@ internal sealed class ResultReader(
         }
     }
 
+    /// <summary>Reads the latest result of each cell of one shard.</summary>
+    public async Task<SortedList<long, CellResult>> ReadLatestAsync(int shard, CancellationToken stop)
+    {
+        var latest = new SortedList<long, CellResult>();
+        _readPositions[shard] = 0;
+        await foreach (var page in ReadShardAsync(shard, stop))
+        {
+            foreach (var result in page)
+            {
+                latest[result.Cell] = result;
+            }
+        }
+
+        return latest;
+    }
+
     private async IAsyncEnumerable<IReadOnlyList<CellResult>> ReadShardAsync(
-        int shard, [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop)
+        int shard, [EnumeratorCancellation] CancellationToken stop)
     {
         // A batch can expand a thousandfold, so a large page is not unpacked all at once.
         const int MaxPackedBytes = 256 << 10;

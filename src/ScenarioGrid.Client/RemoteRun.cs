@@ -80,40 +80,27 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
         return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow, origin);
     }
 
-    /// <summary>Fetches the results that the cluster has now into memory, without writing any file.</summary>
+    /// <summary>Reads the results that the cluster has now into their shortlist, without writing any file.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="status">The status of the campaign.</param>
-    /// <param name="earlier">The result of an earlier call for the same campaign, or null. Its complete shards are not
-    /// fetched again. It is not modified.</param>
-    /// <param name="maxResultBytes">The memory limit for the results, in bytes. A run above it has no results.</param>
+    /// <param name="campaign">The campaign if an earlier call has read it, or null.</param>
     /// <param name="stop">Cancels the transfer.</param>
     /// <exception cref="GridException">The results are damaged or differ from the cluster's hash.</exception>
     /// <exception cref="RunFolderException">The results have a layout that this process cannot read.</exception>
     public static async Task<RunFolder> FetchIntoMemoryAsync(
-        RemoteCluster cluster, CampaignStatus status, RunFolder? earlier, long maxResultBytes, CancellationToken stop)
+        RemoteCluster cluster, CampaignStatus status, Campaign? campaign, CancellationToken stop)
     {
-        if (earlier is { IsLarge: true })
-        {
-            return earlier;
-        }
-
         var submission = await cluster.Service.GetSubmissionAsync(status.Campaign, cluster.Caller);
-        var campaign = earlier?.Campaign ?? await ReadCampaignAsync(cluster, status, submission.Text);
+        campaign ??= await ReadCampaignAsync(cluster, status, submission.Text);
         var origin = cluster.GetOrigin(status);
+        origin.CheckLayout(status.Campaign, campaign);
+        var digest = await cluster.Client.ReadDigestAsync(status, campaign, stop);
         var folder = RunFolder.CreateInMemory(
-            status.Campaign, campaign, submission.BlockPaths, DateTime.UtcNow, origin, maxResultBytes);
-        folder.Add(earlier?.Results ?? []);
-        try
-        {
-            var run = new RemoteRun(cluster.Client, folder);
-            await run.FetchAsync(status, stop);
-            run.RecordState(status);
-        }
-        catch (RunFolderException) when (folder.IsLarge)
-        {
-            // Pages that need only the campaign still work.
-        }
-
+            status.Campaign, campaign, submission.BlockPaths, DateTime.UtcNow, origin, digest);
+        var run = new RemoteRun(cluster.Client, folder);
+        await run.FetchDecisionAsync(status);
+        folder.RecordDispute(status.DisputedCells);
+        run.RecordState(status);
         return folder;
     }
 
@@ -235,11 +222,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
 
         public bool IsSettled(int shard) => folder.IsSettled(shard);
 
-        public void Add(IReadOnlyList<CellResult> results)
-        {
-            folder.Add(results);
-            folder.ThrowIfResultsWereDropped();
-        }
+        public void Add(IReadOnlyList<CellResult> results) => folder.Add(results);
 
         public string ComputeHash() => folder.ResultHash;
     }

@@ -17,10 +17,13 @@ public sealed class StreamingSink : IResultSink, IDisposable
     /// <summary>Creates a sink.</summary>
     /// <param name="known">Results that the receiver already has. They are hashed but not passed on.</param>
     /// <param name="receiver">Receives all other results.</param>
-    public StreamingSink(IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> receiver)
+    public StreamingSink(IEnumerable<CellResult> known, Action<IReadOnlyList<CellResult>> receiver)
     {
         _receiver = receiver;
-        Record(known);
+        foreach (var result in known)
+        {
+            Record([result]);
+        }
     }
 
     /// <inheritdoc/>

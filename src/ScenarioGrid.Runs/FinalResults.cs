@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Runs;
 
 /// <summary>The results that the reports of a run show: those of the sweep, revised by the decision.</summary>
-/// <remarks>Unlike <see cref="DecisionState"/>, it streams the results, so it also serves large runs.</remarks>
+/// <remarks>Unlike <see cref="DecisionState"/>, it has every cell, and reads them one shard at a time.</remarks>
 public sealed class FinalResults
 {
     private readonly RunFolder _folder;
@@ -14,10 +14,12 @@ public sealed class FinalResults
 
     /// <summary>Reads the evidence of a run. An unfinished run has none.</summary>
     public FinalResults(RunFolder folder)
+        : this(folder, StoredDecision.ReadOrPending(folder, folder.Manifest.ResultHash ?? ""))
     {
-        var evidence = folder.Manifest.ResultHash is { } hash
-            ? StoredDecision.ReadOrPending(folder, hash)
-            : DecisionEvidence.None;
+    }
+
+    internal FinalResults(RunFolder folder, DecisionEvidence evidence)
+    {
         Campaign = DecisionState.AddCells(folder.Campaign, evidence.ExtraCells);
         _folder = folder;
         _revisedByCell = evidence.Results.ToDictionary(result => result.Cell);

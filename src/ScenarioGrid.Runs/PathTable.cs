@@ -21,9 +21,12 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     /// <summary>The size in bytes above which per-path results are not stored.</summary>
     private const long MaxBytes = 128 << 20;
 
+    /// <summary>The largest sweep whose per-path results are stored, because each cell has its own files.</summary>
+    private const int MaxCells = 1024;
+
     /// <inheritdoc/>
-    public bool HasRoom { get; } =
-        folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= MaxBytes;
+    public bool HasRoom { get; } = folder.Grid.Count <= MaxCells
+        && folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= MaxBytes;
 
     /// <inheritdoc/>
     public IReadOnlyList<StressCasePaths> Read(long cell) => earlier is null ? []

@@ -1,16 +1,17 @@
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Runs;
 
-/// <summary>The results of a run, which are stored on disk and, unless the run is large, cached in memory.</summary>
+/// <summary>The results of a run, which are stored on disk and cached in memory if all are on the shortlist.</summary>
 /// <remarks>
 /// A shard's results are kept in a <see cref="Journal"/> until the shard is complete, and then in one Parquet file,
 /// called a part.
 /// </remarks>
 internal sealed class ResultStore : IDisposable
 {
-    private readonly string? _runPath;
+    private readonly string _runPath;
     private readonly string _runId;
     private readonly string? _cluster;
     private readonly long _cells;
@@ -19,39 +20,33 @@ internal sealed class ResultStore : IDisposable
     private readonly Dictionary<int, (Journal Journal, Dictionary<long, CellResult> Results)> _open = [];
     private readonly HashSet<int> _damaged = [];
 
+    /// <summary>The shard in which a cell was last looked for, because its neighbours often follow.</summary>
+    private (int Number, Dictionary<long, CellResult> Results)? _lastFound;
+
     /// <summary>Creates a store that has no results until they are loaded or added.</summary>
-    /// <param name="runPath">The run's folder, or null to keep the results only in memory.</param>
+    /// <param name="runPath">The run's folder.</param>
     /// <param name="manifest">The run's manifest, which identifies the run in error messages.</param>
     /// <param name="campaign">The campaign.</param>
     /// <param name="grid">The cells of the campaign.</param>
-    public ResultStore(string? runPath, RunManifest manifest, Campaign campaign, CellGrid grid)
+    public ResultStore(string runPath, RunManifest manifest, Campaign campaign, CellGrid grid)
     {
         _runPath = runPath;
         _runId = manifest.Run;
         _cluster = manifest.Cluster;
         _cells = grid.Count;
         _table = new ResultTable(campaign, grid);
-        _index = new ResultIndex(grid.Count);
+        _index = new ResultIndex(grid.Count, holdsResults: grid.Count <= SweepDecision.GetCapacity(campaign));
     }
 
-    /// <summary>The memory limit for the results of a run that has no folder, in bytes.</summary>
-    public long MaxBytes { get; init; }
-
-    /// <inheritdoc cref="RunFolder.IsLarge"/>
-    public bool IsLarge => !_index.HoldsResults;
+    /// <inheritdoc cref="ResultIndex.HoldsResults"/>
+    public bool HoldsResults => _index.HoldsResults;
 
     /// <inheritdoc cref="RunFolder.Count"/>
     public long Count => _index.Count;
 
-    /// <inheritdoc cref="RunFolder.ResultBytes"/>
-    public long Bytes => _index.Bytes;
-
-    private string RunPath =>
-        _runPath ?? throw new InvalidOperationException($"{_runId} is in memory and has no folder");
-
     private int Shards => (int)((_cells + RunFolder.CellsPerShard - 1) / RunFolder.CellsPerShard);
 
-    private ShardFiles ShardFiles => new(RunPath, Shards);
+    private ShardFiles ShardFiles => new(_runPath, Shards);
 
     /// <summary>
     /// Builds the index of the stored results. The Parquet files of a large run are written atomically, so they are
@@ -71,15 +66,15 @@ internal sealed class ResultStore : IDisposable
         {
             try
             {
-                if (IsLarge && repair)
+                if (!HoldsResults && repair)
                 {
                     CheckFile(ShardFiles.GetPartPath(shard));
                 }
 
                 // For a large run, placeholders record only which cells have a result.
-                var results = IsLarge
-                    ? GetCells(shard).Select(cell => new CellResult(cell, [], null))
-                    : await ReadPartAsync(shard);
+                var results = HoldsResults
+                    ? await ReadPartAsync(shard)
+                    : GetCells(shard).Select(cell => new CellResult(cell, [], null));
                 results.ToList().ForEach(_index.Add);
             }
             catch (RunFolderException) when (repair)
@@ -98,7 +93,6 @@ internal sealed class ResultStore : IDisposable
     /// <inheritdoc cref="RunFolder.Read"/>
     public IEnumerable<CellResult> Read()
     {
-        ThrowIfResultsWereDropped();
         for (var shard = 0; shard < Shards; shard++)
         {
             foreach (var result in GetShardResults(shard).Values.OrderBy(r => r.Cell))
@@ -109,9 +103,18 @@ internal sealed class ResultStore : IDisposable
     }
 
     /// <inheritdoc cref="RunFolder.Find"/>
-    public CellResult? Find(long cell) => _index.Contains(cell) && !(IsLarge && _runPath is null)
-        ? GetShardResults((int)(cell / RunFolder.CellsPerShard)).GetValueOrDefault(cell)
-        : null;
+    public CellResult? Find(long cell)
+    {
+        if (!_index.Contains(cell))
+        {
+            return null;
+        }
+
+        var shard = (int)(cell / RunFolder.CellsPerShard);
+        var found = _lastFound is { } last && last.Number == shard ? last.Results : GetShardResults(shard);
+        _lastFound = (shard, found);
+        return found.GetValueOrDefault(cell);
+    }
 
     /// <inheritdoc cref="RunFolder.IsSettled"/>
     public bool IsSettled(int shard)
@@ -132,25 +135,10 @@ internal sealed class ResultStore : IDisposable
     /// <inheritdoc cref="RunFolder.Add"/>
     public void Add(IReadOnlyList<CellResult> results)
     {
-        if (_runPath is null)
-        {
-            _index.AddWithinLimit(results, MaxBytes);
-            return;
-        }
-
+        _lastFound = null;
         foreach (var shard in results.GroupBy(r => (int)(r.Cell / RunFolder.CellsPerShard)))
         {
             Add(shard.Key, shard);
-        }
-    }
-
-    /// <inheritdoc cref="RunFolder.ThrowIfResultsWereDropped"/>
-    public void ThrowIfResultsWereDropped()
-    {
-        if (_runPath is null && IsLarge)
-        {
-            throw new RunFolderException($"the results of {_runId} are too large for this server's memory. "
-                + $"Fetch them to your machine with: scenariogrid show {_runId} --cluster ADDRESS");
         }
     }
 
@@ -176,7 +164,7 @@ internal sealed class ResultStore : IDisposable
     /// <summary>Deletes the folder of the journals, which a completed run no longer needs.</summary>
     public void DeleteJournals()
     {
-        if (_runPath is not null && Directory.Exists(ShardFiles.JournalFolder))
+        if (Directory.Exists(ShardFiles.JournalFolder))
         {
             SharingRetry.Run(() => Directory.Delete(ShardFiles.JournalFolder, recursive: true));
         }
@@ -250,9 +238,9 @@ internal sealed class ResultStore : IDisposable
             return open.Results;
         }
 
-        return IsLarge
-            ? ReadShardAsync(shard).GetAwaiter().GetResult()
-            : _index.GetRange(GetFirstCell(shard), CountCells(shard));
+        return HoldsResults
+            ? _index.GetRange(GetFirstCell(shard), CountCells(shard))
+            : ReadShardAsync(shard).GetAwaiter().GetResult();
     }
 
     private async Task<IReadOnlyList<CellResult>> ReadPartAsync(int shard)

@@ -18,6 +18,9 @@ public sealed class ResultTable
     /// 100,000 columns, and reading one file with all of them takes minutes.</remarks>
     public const int MaxColumns = 10_000;
 
+    /// <summary>The size of a row group of an export. Its results take about 80 MB.</summary>
+    private const int ValuesPerRowGroup = 8 << 20;
+
     private const string ErrorColumn = "error";
 
     /// <summary>
@@ -81,16 +84,19 @@ public sealed class ResultTable
                 .Concat(_partialMeasures.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
     }
 
-    /// <summary>Writes one row per result, with all columns.</summary>
-    public Task WriteAsync(Stream to, IReadOnlyList<CellResult> results) =>
-        ChecksummedParquet.WriteAsync(to, _fields, async group =>
+    /// <summary>Writes one row per result, with all columns. Only one row group is in memory at a time.</summary>
+    /// <param name="to">The destination, which need not be seekable.</param>
+    /// <param name="results">The results.</param>
+    public async Task WriteAsync(Stream to, IEnumerable<CellResult> results)
+    {
+        var schema = new ParquetSchema(_fields);
+        await using var writer = await ParquetWriter.CreateAsync(schema, to, ChecksummedParquet.Compressed);
+        foreach (var rows in results.Chunk(Math.Max(1, ValuesPerRowGroup / _fields.Length)))
         {
-            await WriteKeyColumnsAsync(group, results);
-            for (var column = KeyColumns; column < _fields.Length; column++)
-            {
-                await WriteValueColumnAsync(group, column, results);
-            }
-        }, ChecksummedParquet.Compressed);
+            using var group = writer.CreateRowGroup();
+            await WriteColumnsAsync(group, rows);
+        }
+    }
 
     /// <summary>Writes the file of one shard (a part), which <see cref="ReadAsync"/> reads back.</summary>
     /// <remarks>A wide table has one binary column in place of its value columns.</remarks>
@@ -98,7 +104,8 @@ public sealed class ResultTable
     {
         if (!IsWide)
         {
-            return WriteAsync(to, results);
+            return ChecksummedParquet.WriteAsync(
+                to, _fields, group => WriteColumnsAsync(group, results), ChecksummedParquet.Compressed);
         }
 
         var resultField = new DataField<byte[]>(ResultColumn);
@@ -202,6 +209,15 @@ public sealed class ResultTable
     private static string Pack(CellResult result) => result.StressCases.Count + result.Residuals.Count == 0
         ? ""
         : Convert.ToBase64String((result with { Estimates = [] }).ToBytes());
+
+    private async Task WriteColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
+    {
+        await WriteKeyColumnsAsync(group, results);
+        for (var column = KeyColumns; column < _fields.Length; column++)
+        {
+            await WriteValueColumnAsync(group, column, results);
+        }
+    }
 
     private async Task WriteKeyColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
     {

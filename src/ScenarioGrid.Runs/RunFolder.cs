@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
@@ -17,15 +16,13 @@ public sealed class RunFolder : IDisposable
     /// </summary>
     public const int CellsPerShard = 256;
 
-    /// <summary>The number of cells above which results are not cached, but read one shard at a time.</summary>
-    public const long MaxCellsInMemory = SweepDecision.MaxRankedCells;
-
     private readonly string? _path;
-    private readonly ResultStore _store;
+    private readonly ResultStore? _files;
     private readonly Lock _manifestLock = new();
     private RunLock? _lock;
+    private SweepDigest? _digest;
 
-    private RunFolder(string? path, Campaign campaign, RunManifest manifest, long maxResultBytes = 0)
+    private RunFolder(string? path, Campaign campaign, RunManifest manifest)
     {
         _path = path;
         Campaign = campaign;
@@ -33,7 +30,7 @@ public sealed class RunFolder : IDisposable
         Work.Add(manifest.Phases ?? []);
         Work.PhaseBegan += RecordPhase;
         Grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        _store = new ResultStore(path, manifest, campaign, Grid) { MaxBytes = maxResultBytes };
+        _files = path is null ? null : new ResultStore(path, manifest, campaign, Grid);
     }
 
     /// <summary>The path of the folder.</summary>
@@ -58,23 +55,21 @@ public sealed class RunFolder : IDisposable
     /// <summary>True if this instance holds the lock and may write the run.</summary>
     public bool HasLock => _lock is not null;
 
-    /// <summary>Whether the run exists only in memory. Such a run reads and writes no file.</summary>
+    /// <summary>Whether the run exists only in memory. Such a run has its <see cref="Digest"/> and no files.</summary>
     public bool IsInMemory => _path is null;
 
-    /// <summary>The approximate memory that the results occupy, in bytes. Zero for a large run.</summary>
-    public long ResultBytes => _store.Bytes;
-
-    /// <summary>True if the run has too many cells to hold all results in memory.</summary>
-    public bool IsLarge => _store.IsLarge;
-
     /// <summary>The number of cells with a result.</summary>
-    public long Count => _store.Count;
+    public long Count => _files?.Count ?? Digest.Count;
 
-    /// <summary>All results in cell order. For a large run, stream them with <see cref="Read"/> instead.</summary>
-    public IReadOnlyList<CellResult> Results => [.. Read()];
+    /// <summary>The shortlist, the counts and the hash. The results are read once, and again after a change.</summary>
+    /// <exception cref="RunFolderException">A part is damaged.</exception>
+    public SweepDigest Digest =>
+        _digest ??= SweepDigest.ReadAsync(Campaign, Read().ToAsyncEnumerable()).GetAwaiter().GetResult();
 
     /// <summary>SHA-256 of the binary form of the results, in cell order.</summary>
-    public string ResultHash => CellResult.Hash(Read());
+    public string ResultHash => Digest.Hash;
+
+    private ResultStore Store => _files ?? throw new InvalidOperationException($"{Id} has only its shortlist");
 
     /// <summary>The evidence of the decision if this instance has computed or downloaded it, or null.</summary>
     internal byte[]? DecisionBytes { get; set; }
@@ -132,11 +127,10 @@ public sealed class RunFolder : IDisposable
     /// <param name="blockPaths">The number of paths in a block.</param>
     /// <param name="nowUtc">The current time.</param>
     /// <param name="origin">The cluster that computes the results.</param>
-    /// <param name="maxResultBytes">The memory limit for the results of all cells, in bytes. As soon as the results
-    /// are projected to exceed it, the run drops them and counts as large (<see cref="IsLarge"/>).</param>
+    /// <param name="digest">The results.</param>
     public static RunFolder CreateInMemory(
-        string id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin origin, long maxResultBytes) =>
-        new(null, campaign, RunManifest.Create(id, campaign, blockPaths, nowUtc, origin), maxResultBytes);
+        string id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin origin, SweepDigest digest) =>
+        new(null, campaign, RunManifest.Create(id, campaign, blockPaths, nowUtc, origin)) { _digest = digest };
 
     /// <summary>Opens a folder.</summary>
     /// <param name="path">The folder.</param>
@@ -152,8 +146,10 @@ public sealed class RunFolder : IDisposable
         var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
         RunCompatibility.CheckLayout(manifest, campaign);
         var folder = new RunFolder(path, campaign, manifest);
-        await folder._store.LoadAsync(repair);
-        if (!folder.IsLarge)
+        await folder.Store.LoadAsync(repair);
+
+        // Reading a large run takes minutes, so its hash is checked only when it is analysed.
+        if (folder.Store.HoldsResults && manifest.State == "completed")
         {
             folder.CheckAll(repair);
         }
@@ -168,22 +164,27 @@ public sealed class RunFolder : IDisposable
 
     /// <summary>Enumerates the results in cell order. A large run holds only one shard in memory at a time.</summary>
     /// <exception cref="RunFolderException">A part is damaged.</exception>
-    public IEnumerable<CellResult> Read() => _store.Read();
+    public IEnumerable<CellResult> Read() => Store.Read();
 
     /// <summary>Returns the result of a cell, or null if it is not available.</summary>
-    public CellResult? Find(long cell) => _store.Find(cell);
+    public CellResult? Find(long cell) =>
+        IsInMemory ? Digest.Decision.Results.FirstOrDefault(result => result.Cell == cell) : Store.Find(cell);
 
     /// <summary>
     /// Returns true if every cell of a shard has a result without an error, so that none will be replaced.
     /// </summary>
-    public bool IsSettled(int shard) => _store.IsSettled(shard);
+    public bool IsSettled(int shard) => Store.IsSettled(shard);
 
     /// <summary>
     /// Stores results, replacing any earlier ones for the same cells. A shard's Parquet file is written when its last
     /// result arrives.
     /// </summary>
     /// <exception cref="IOException">The disk is full. Results that were stored earlier remain intact.</exception>
-    public void Add(IReadOnlyList<CellResult> results) => _store.Add(results);
+    public void Add(IReadOnlyList<CellResult> results)
+    {
+        _digest = results.Count > 0 ? null : _digest;
+        Store.Add(results);
+    }
 
     /// <summary>Returns the full path of a file of the run, or null if the run has no such file.</summary>
     /// <param name="relativePath">The path within the run's folder.</param>
@@ -198,17 +199,13 @@ public sealed class RunFolder : IDisposable
         return File.Exists(path) ? path : null;
     }
 
-    /// <summary>Throws if the run is in memory and too large to hold its results.</summary>
-    /// <exception cref="RunFolderException">The run has dropped its results.</exception>
-    public void ThrowIfResultsWereDropped() => _store.ThrowIfResultsWereDropped();
-
     /// <summary>Compares the hash of all results with the one recorded when the run completed.</summary>
     /// <exception cref="RunFolderException">They differ.</exception>
     public void CheckHash(string hash)
     {
         if (Manifest is { State: "completed", ResultHash: { } written } && written != hash)
         {
-            throw _store.CreateDamageError(
+            throw Store.CreateDamageError(
                 FullPath, $"its results have the hash {hash[..16]}, but the manifest records {written}");
         }
     }
@@ -218,7 +215,7 @@ public sealed class RunFolder : IDisposable
     public void Resume(DateTime nowUtc)
     {
         _lock = RunLock.Acquire(FullPath, Id);
-        _store.Recover();
+        Store.Recover();
         RunAttempt[] attempts = [.. Manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
         Save(Manifest with { State = "running", Status = null, Attempts = attempts });
     }
@@ -253,7 +250,9 @@ public sealed class RunFolder : IDisposable
     public void End(string state, double seconds, long? disputedCells = null)
     {
         var disputed = disputedCells ?? Manifest.DisputedCells;
-        var summary = state == "completed" ? ResultSummary.Compute(this) : null;
+        var hash = state == "completed" ? ResultHash : null;
+        var evidence = hash is null ? null : StoredDecision.ReadOrPending(this, hash);
+        var assessment = evidence is null ? null : Digest.Decision.Assess(evidence, isFinished: true, disputedCells: 0);
         var last = Manifest.Attempts[^1] with
         {
             Seconds = Math.Round(seconds, 3),
@@ -262,8 +261,8 @@ public sealed class RunFolder : IDisposable
         Save(Manifest with
         {
             State = state,
-            Status = (summary?.Status ?? RunStatus.Incomplete).GivenProgress(summary is not null, disputed),
-            ResultHash = summary?.Hash,
+            Status = (assessment?.Status ?? RunStatus.Incomplete).GivenProgress(hash is not null, disputed),
+            ResultHash = hash,
             DisputedCells = disputed,
             Attempts = [.. Manifest.Attempts.SkipLast(1), last],
             Phase = null,
@@ -271,7 +270,7 @@ public sealed class RunFolder : IDisposable
         });
         if (state == "completed")
         {
-            _store.DeleteJournals();
+            _files?.DeleteJournals();
         }
     }
 
@@ -300,7 +299,7 @@ public sealed class RunFolder : IDisposable
     /// <summary>Closes the run's files and releases its lock.</summary>
     public void Dispose()
     {
-        _store.Dispose();
+        _files?.Dispose();
         _lock?.Dispose();
         _lock = null;
     }
@@ -359,7 +358,8 @@ public sealed class RunFolder : IDisposable
         {
             if (Count == Grid.Count)
             {
-                _store.MarkAllDamaged();
+                Store.MarkAllDamaged();
+                _digest = null;
             }
         }
     }

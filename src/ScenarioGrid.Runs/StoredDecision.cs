@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Runs;
 
@@ -34,12 +33,9 @@ public static class StoredDecision
         return !DecisionFormat.IsIntact(bytes ?? [], manifest.ResultHash ?? "");
     }
 
-    /// <summary>Returns the results of a run that is not large, combined with its evidence.</summary>
-    public static DecisionState GetState(RunFolder folder)
-    {
-        var results = folder.Results;
-        return new DecisionState(folder.Campaign, results, ReadOrPending(folder, CellResult.Hash(results)));
-    }
+    /// <summary>Returns the shortlist of a run, combined with its evidence.</summary>
+    public static DecisionState GetState(RunFolder folder) =>
+        folder.Digest.Decision.GetState(ReadOrPending(folder, folder.ResultHash));
 
     /// <summary>Returns the campaign of a run, with the cells that the decision added if the cell is one of them.
     /// </summary>

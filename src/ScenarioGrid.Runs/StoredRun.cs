@@ -1,15 +1,11 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
-using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Runs;
 
 /// <summary>The analysis of a run that is stored in a folder. It never simulates.</summary>
-/// <remarks>For a large run, use <see cref="LargeRunSummary"/> instead.</remarks>
 public static class StoredRun
 {
     /// <summary>Analyses the results that a run has so far.</summary>
@@ -22,7 +18,7 @@ public static class StoredRun
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
     public static RunOutcome AnalyseCompleted(RunFolder folder, DecisionEvidence evidence, long disputedCells)
     {
-        var state = new DecisionState(folder.Campaign, folder.Results, evidence);
+        var state = folder.Digest.Decision.GetState(evidence);
         return AddDetails(folder, Assess(folder, state, isFinished: true, disputedCells));
     }
 
@@ -34,14 +30,17 @@ public static class StoredRun
 
     private static RunOutcome Assess(RunFolder folder, DecisionState state, bool isFinished, long disputedCells)
     {
-        var assessment = SweepDecision.Create(folder.Campaign, state.SweepResults)
-            .Assess(state.Evidence, isFinished, disputedCells);
+        var resultHash = folder.ResultHash;
+        folder.CheckHash(resultHash);
+        var assessment = folder.Digest.Decision.Assess(state.Evidence, isFinished, disputedCells);
         var manifest = folder.Manifest;
-        var resultHash = CellResult.Hash(state.SweepResults);
         var provenance = new Provenance(
             folder.Id, EngineVersion.Extract(manifest.Engine), manifest.InputHash, resultHash, manifest.Machine);
         return new RunOutcome(state.Campaign, state.Grid, state.Results, state.Frontier, assessment, provenance)
         {
+            AllResults = assessment.Counts.Omitted == 0 || folder.IsInMemory
+                ? state.Results
+                : new FinalResults(folder, state.Evidence).Read(),
             Evidence = state.Evidence,
             HasLostEvidence = isFinished && state.Evidence.IsPending,
         };
@@ -49,7 +48,7 @@ public static class StoredRun
 
     private static RunOutcome AddDetails(RunFolder folder, RunOutcome outcome)
     {
-        var frontier = Frontier.Compute(outcome.Campaign, outcome.Grid, outcome.Results, outcome.Evidence);
+        var frontier = folder.Digest.Decision.ComputeFrontier(folder.Digest.Decision.GetState(outcome.Evidence));
         var reruns = outcome.Evidence.Reruns ?? DiagnosticResults.None;
         return outcome with
         {

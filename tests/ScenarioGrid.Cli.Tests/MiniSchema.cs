@@ -31,7 +31,8 @@ internal static class MiniSchema
         var rules = schema.AsObject();
         if (rules["$ref"] is { } reference)
         {
-            Check(root, root["definitions"]![((string)reference!)["#/definitions/".Length..]]!, value, at, errors);
+            var target = ((string)reference!).Split('/').Skip(1).Aggregate((JsonNode)root, (node, key) => node[key]!);
+            Check(root, target, value, at, errors);
             return;
         }
 
@@ -167,6 +168,7 @@ internal static class MiniSchema
     {
         ("object", JsonValueKind.Object) or ("array", JsonValueKind.Array) or ("string", JsonValueKind.String) => true,
         ("number", JsonValueKind.Number) or ("boolean", JsonValueKind.True or JsonValueKind.False) => true,
+        ("null", null) => true,
         ("integer", JsonValueKind.Number) => Math.Floor((double)value!) == (double)value!,
         _ => false,
     };

@@ -5,7 +5,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests;

@@ -76,7 +76,7 @@ public class ArchitectureTests
             "RunAssessor.", "SweepDecision.", "DecisionProcess.", "StoredDecision.GetState", "StoredRun.",
             "CellRunner.", "CaseSimulator.", "ICaseRunner.", "LocalCaseRunner.", "LocalWorkers.", "ICellSource.",
             "ScenarioFactory.", "CellPaths.", "PathTrace.", "DiagnosticReruns.Run", "PathRecording.Record",
-            "RankedPath.Find", "Frontier.Compute", "Frontier.Recommend", "LargeRunSummary.Compute", "CampaignRunner.",
+            "RankedPath.Find", "Frontier.Compute", "Frontier.Recommend", "CampaignRunner.",
         ];
         var declared = GetLayersBelow("Reporting").SelectMany(layer => Load(layer).GetExportedTypes())
             .SelectMany(type => type.GetMembers().Select(member => $"{type.Name}.{member.Name}")).ToList();

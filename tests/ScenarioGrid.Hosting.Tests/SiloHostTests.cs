@@ -121,9 +121,9 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         var address = (RedisAddress)ClusterAddress.Parse($"redis://{_silos.Redis.Address}");
         await using var connection = await OrleansCampaignService.ConnectAsync(
             address, null, TimeSpan.FromMinutes(1), CancellationToken.None);
-        Assert.Empty(await connection.GetRegistry().ListInstancesAsync(Caller.Local));
+        Assert.Empty(await connection.Registry.ListInstancesAsync(Caller.Local));
         var error = await Assert.ThrowsAsync<GridException>(
-            () => connection.GetMonitors().GetStatusAsync("none", Caller.Local));
+            () => connection.Monitors.GetStatusAsync("none", Caller.Local));
         Assert.Equal(GridErrorCode.UnknownMonitor, error.Code);
     }
 

@@ -30,7 +30,7 @@ public class ExampleTests
     [Theory]
     [Trait("Length", "Long")]
     [MemberData(nameof(Examples))]
-    public Task An_example_reproduces_its_snapshot_and_has_a_short_memo(string example)
+    public Task An_example_reproduces_its_snapshot_and_has_a_short_summary(string example)
     {
         var read = Read(example);
         var campaign = read with { Paths = Paths, StressCases = StressCaseSet.None };
@@ -92,7 +92,7 @@ public class ExampleTests
 
     /// <summary>
     /// Treats the simulated cells as a whole run, with the first as the current one. Their results stand in for those
-    /// of the stress cases, so that the memo has all its columns.
+    /// of the stress cases, so that the report has all its columns.
     /// </summary>
     private static RunOutcome CreateOutcome(Campaign campaign, StressCaseSet cases, IReadOnlyList<CellResult> simulated)
     {

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
@@ -18,6 +19,12 @@ public sealed record RunAssessment(
     /// <summary>True if the status describes the proposal, so that a pass means "adopt".</summary>
     public bool JudgesProposal { get; init; }
 
+    /// <summary>The action that the run recommends. Every output takes it from here.</summary>
+    public RecommendedAction Action { get; init; } = RecommendedAction.None;
+
+    /// <summary>True if results are missing or disputed, so that nothing may be recommended.</summary>
+    public bool IsUnreliable => Status is RunStatus.Incomplete or RunStatus.Disputed;
+
     /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 
@@ -33,7 +40,7 @@ public sealed record RunAssessment(
     internal Dictionary<long, CellVerdict> Verdicts { get; init; } = [];
 
     /// <summary>Returns the status of a configuration and its reason. Every output takes them from here.</summary>
-    /// <remarks>A very large sweep keeps only the verdicts of its shortlist. Other cells are judged on demand.
+    /// <remarks>A large sweep keeps only the verdicts of its shortlist. Other cells are judged on demand.
     /// </remarks>
     public CellVerdict GetVerdict(EvaluatedCell cell) =>
         Verdicts.GetValueOrDefault(cell.Index) ?? Gate.Restrict(Gate.Judge(cell, isProposal: false), Scope);
@@ -48,4 +55,11 @@ public sealed record RunAssessment(
 /// <param name="Undecided">Cells with the status <see cref="RunStatus.Undecided"/>.</param>
 /// <param name="Disputed">Cells on which silos disagree.</param>
 public sealed record CellCounts(
-    long Total, long Done, long Errors, long Passing, long NotChecked, long Undecided, long Disputed);
+    long Total, long Done, long Errors, long Passing, long NotChecked, long Undecided, long Disputed)
+{
+    /// <summary>Cells with the status <see cref="RunStatus.Fail"/>.</summary>
+    public long Failing { get; init; }
+
+    /// <summary>Cells with a result that are counted here, but are not on the shortlist that reports show.</summary>
+    public long Omitted { get; init; }
+}

@@ -23,12 +23,16 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     private long _errors;
     private long _meetingLimits;
     private long _undecided;
+    private long _omitted;
     private EvaluatedCell? _current;
     private EvaluatedCell? _judged;
     private EvaluatedCell? _best;
 
     /// <summary>True if the campaign sets at least one limit.</summary>
     public bool HasLimits => evaluate is not null;
+
+    /// <summary>The number of results that were added.</summary>
+    internal long Done => _done;
 
     /// <summary>The cell of the proposal, which the status describes in place of the current one, or null.</summary>
     private long? ProposalCell { get; init; }
@@ -100,7 +104,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         Assess(GetFacts(_best), isFinished, disputedCells);
 
     /// <summary>Adds one cell that has already been compared with the limits, and returns its verdict.</summary>
-    private CellVerdict Add(EvaluatedCell cell)
+    internal CellVerdict Add(EvaluatedCell cell)
     {
         _done++;
         if (cell.Index == currentCell && HasLimits)
@@ -133,6 +137,28 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         return verdict;
     }
 
+    /// <summary>Returns the counts of the cells that were added, apart from some of them.</summary>
+    internal RunAssessor Without(IEnumerable<CellResult> results)
+    {
+        var removed = new RunAssessor(cellCount, currentCell, evaluate) { ProposalCell = ProposalCell };
+        foreach (var result in results)
+        {
+            removed.Add(result);
+        }
+
+        return new RunAssessor(cellCount, currentCell, evaluate)
+        {
+            _done = _done - removed._done,
+            _errors = _errors - removed._errors,
+            _meetingLimits = _meetingLimits - removed._meetingLimits,
+            _undecided = _undecided - removed._undecided,
+            _cellsByVerdict = HasLimits
+                ? _cellsByVerdict.ToDictionary(
+                    pair => pair.Key, pair => pair.Value - removed._cellsByVerdict.GetValueOrDefault(pair.Key))
+                : [],
+        };
+    }
+
     private CellVerdict Judge(EvaluatedCell cell) => Gate.Judge(cell, isProposal: cell.Index == ProposalCell);
 
     private RunAssessment Assess(AssessmentContext context, bool isFinished, long disputedCells)
@@ -156,7 +182,15 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         };
         var assessment = Assess(facts, isFinished, disputedCells);
         var restricted = verdicts.ToDictionary(pair => pair.Key, pair => Gate.Restrict(pair.Value, assessment.Scope));
-        return Explain(assessment with { Verdicts = restricted }, context);
+        var action = FindAction(assessment, context.Frontier.Recommendation);
+        return Explain(assessment with { Verdicts = restricted, Action = action }, context);
+    }
+
+    /// <summary>An unreliable run and a proposal that does not pass recommend nothing.</summary>
+    private static RecommendedAction FindAction(RunAssessment assessment, Recommendation? recommendation)
+    {
+        var isWithheld = assessment is { IsUnreliable: true } or { JudgesProposal: true, Status: not RunStatus.Pass };
+        return isWithheld || recommendation is null ? RecommendedAction.None : recommendation.Action;
     }
 
     private RunFacts GetFacts(EvaluatedCell? best)
@@ -193,7 +227,11 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         var passing = Count(verdict => verdict.Status == RunStatus.Pass);
         var notChecked = Count(verdict => verdict.Reason == CellReason.NotChecked);
         var undecided = Count(verdict => verdict.Status == RunStatus.Undecided);
-        return new CellCounts(cellCount, _done, _errors, passing, notChecked, undecided, disputedCells);
+        return new CellCounts(cellCount, _done, _errors, passing, notChecked, undecided, disputedCells)
+        {
+            Failing = Count(verdict => verdict.Status == RunStatus.Fail),
+            Omitted = _omitted,
+        };
     }
 
     /// <summary>Adds the findings and figures that need the evidence. The status stays as it is.</summary>
@@ -227,6 +265,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     private void CopyCounts(RunAssessor other, bool passesAreUndecided)
     {
         _done = other._done;
+        _omitted = other._done;
         _errors = other._errors;
         _cellsByVerdict = new(other._cellsByVerdict);
         if (passesAreUndecided)

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>The results of a run and their analysis, from which every report is written.</summary>
 /// <param name="Campaign">The validated campaign, with any overrides applied.</param>
 /// <param name="Grid">Its cells.</param>
-/// <param name="Results">The results, in cell order.</param>
+/// <param name="Results">The results on the shortlist, in cell order.</param>
 /// <param name="Frontier">The frontier, recommendation and sensitivities.</param>
 /// <param name="Assessment">The verdict and its findings.</param>
 /// <param name="Provenance">The information needed to reproduce the results.</param>
@@ -18,6 +18,10 @@ public sealed record RunOutcome(
     Campaign Campaign, CellGrid Grid, IReadOnlyList<CellResult> Results, Frontier Frontier,
     RunAssessment Assessment, Provenance Provenance)
 {
+    /// <summary>The results of all cells, in cell order. Those of a large sweep are read while they are enumerated.
+    /// </summary>
+    public IEnumerable<CellResult> AllResults { get; init; } = Results;
+
     /// <summary>Quantiles over time for a few cells, starting with the recommended one. May be empty.</summary>
     public IReadOnlyList<CellSeries> Series { get; init; } = [];
 

@@ -20,7 +20,14 @@ public static class DecisionProcess
     /// <param name="runner">The executor of further cases of the campaign.</param>
     /// <param name="stop">Cancels the process between its steps.</param>
     public static DecisionEvidence Run(
-        Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, CancellationToken stop)
+        Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, CancellationToken stop) =>
+        Run(campaign, results, readSwept: null, runner, stop);
+
+    /// <summary>Gathers the evidence for a shortlist. The other cells of the sweep are read when they are needed.
+    /// </summary>
+    internal static DecisionEvidence Run(
+        Campaign campaign, IReadOnlyList<CellResult> results, Func<long, CellResult>? readSwept, ICaseRunner runner,
+        CancellationToken stop)
     {
         if (campaign.CriterionStatistics().Count == 0)
         {
@@ -28,7 +35,7 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        var decided = Apply(CreateSteps(new MorePathsStep()), swept, runner, stop);
+        var decided = Apply(CreateSteps(new MorePathsStep(), readSwept), swept, runner, stop);
         return TestOtherLimits(decided, runner, stop) ?? CheckTimeStep(decided, runner);
     }
 
@@ -120,14 +127,16 @@ public static class DecisionProcess
     /// Creates the steps in order of priority. A step runs only when no earlier step has anything to add, so steps that
     /// can change the recommendation come before those that describe it.
     /// </summary>
-    private static IDecisionStep[] CreateSteps(MorePathsStep sampling) =>
+    private static IDecisionStep[] CreateSteps(MorePathsStep sampling, Func<long, CellResult>? readSwept) =>
     [
         .. CreateVerdictSteps(sampling),
         new TailEstimateStep(),
+        new RecallStep(readSwept, findsNeighbours: false),
         new MissingCellsStep(),
         new ChangeEffectStep(),
         .. CreateCheckSteps(),
         new EqualPathsStep(sampling),
+        new RecallStep(readSwept, findsNeighbours: true),
         new NeighbourPathsStep(),
         new ChangeCostStep(),
         new RiskReductionStep(),

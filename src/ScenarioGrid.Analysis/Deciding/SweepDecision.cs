@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -10,47 +11,65 @@ namespace ScenarioGrid.Analysis.Deciding;
 
 /// <summary>The decision of a sweep whose results are read one at a time. Its memory use is bounded.</summary>
 /// <remarks>
-/// The decision is made among a shortlist: the current configuration, the presets and the most promising cells. The
-/// shortlist holds every cell unless their results exceed <see cref="MaxShortlistBytes"/>. The other cells are only
-/// counted. The size of the shortlist depends on the campaign alone, so every process makes the same decision. This
-/// class is not thread-safe.
+/// The decision is made among a shortlist, which every report then shows. It has every cell if they fit into
+/// <see cref="MaxShortlistBytes"/>. Otherwise it has the current configuration, the presets and the most promising
+/// cells, and the others are only counted. Its size depends on the campaign alone, so every process makes the same
+/// decision. Several threads may read a decision once its last result has been added.
 /// </remarks>
 public sealed class SweepDecision
 {
-    /// <summary>The number of cells above which a run has no report, because that needs all cells in memory.</summary>
-    public const long MaxRankedCells = 200_000;
+    /// <summary>The memory for a shortlist. The pages of a silo with 1 GiB can hold several.</summary>
+    private const long MaxShortlistBytes = 32L << 20;
 
-    private const long MaxShortlistBytes = 256L << 20;
-    private const int MinShortlistCells = 256;
+    /// <summary>The memory for the objects that the decision and a report derive from one cell.</summary>
+    private const int DerivedBytes = 4096;
+
+    private const int MinShortlistCells = 32;
+
+    /// <summary>The largest Saltelli design whose objectives are all kept, for about 300 bytes a cell.</summary>
+    private const int MaxSaltelliCells = 1 << 16;
 
     private readonly Campaign _campaign;
     private readonly CellGrid _grid;
-    private readonly Goal _goal;
-    private readonly long _capacity;
-    private readonly RunAssessor _omitted;
-    private readonly List<CellResult> _named = [];
 
-    /// <summary>The shortlist without the named cells. The least promising cell is dequeued first.</summary>
-    private readonly PriorityQueue<CellResult, Promise> _candidates = new();
+    /// <summary>The named cells or, if there is room for them, all cells.</summary>
+    private readonly List<CellResult> _kept = [];
+
+    /// <summary>The choice among the other cells, or null if all are kept.</summary>
+    private readonly Shortlist? _promising;
+
+    /// <summary>The counts of all cells. It stays empty if all are kept.</summary>
+    private readonly RunAssessor _counts;
+
+    /// <summary>The objectives of a design whose only purpose is Sobol indices, which need every cell.</summary>
+    private readonly List<EvaluatedCell>? _saltelliCells;
 
     /// <summary>Creates the decision of a campaign without any results.</summary>
     public SweepDecision(Campaign campaign)
+        : this(campaign, GetCapacity(campaign))
+    {
+    }
+
+    /// <summary>Creates a decision with a given number of places on its shortlist.</summary>
+    internal SweepDecision(Campaign campaign, int capacity)
     {
         _campaign = campaign;
         _grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        _goal = DecisionRule.Create(campaign, _grid).Goal;
-        _omitted = RunAssessor.Create(campaign, _grid);
-        var criteria = campaign.CriterionStatistics().Count;
-        var resultBytes = CellResult.GetByteCount(
-            campaign.Measures.Count * campaign.Statistics.Count, campaign.StressCases.All.Count, criteria, criteria);
-        _capacity = _grid.Count > MaxRankedCells
-            ? MinShortlistCells
-            : Math.Max(MinShortlistCells, MaxShortlistBytes / resultBytes);
-        ShortlistBytes = Math.Min(_capacity, _grid.Count) * resultBytes;
+        _counts = RunAssessor.Create(campaign, _grid);
+        _promising = _grid.Count <= capacity ? null : new Shortlist(campaign, _grid, capacity);
+        _saltelliCells = _grid is { Design: Design.Saltelli, Count: <= MaxSaltelliCells } ? [] : null;
+        ShortlistBytes = Math.Min(capacity, _grid.Count) * GetCellBytes(campaign);
     }
 
-    /// <summary>The size in bytes of the results that the decision keeps once every cell has been added.</summary>
+    /// <summary>The size in bytes of the shortlist once every cell has been added.</summary>
     public long ShortlistBytes { get; }
+
+    /// <summary>True if the shortlist has room for every cell.</summary>
+    public bool KeepsAllCells => _promising is null;
+
+    /// <summary>The results on the shortlist, in cell order.</summary>
+    public IReadOnlyList<CellResult> Results =>
+        [.. _kept.Concat(_promising?.Results ?? []).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)];
 
     /// <summary>The work of a search that replaces the decision, or null. Only the search uses its evidence.</summary>
     internal Func<IReadOnlyList<CellResult>, ICaseRunner, CancellationToken, DecisionEvidence>? SearchWork
@@ -59,11 +78,9 @@ public sealed class SweepDecision
         init;
     }
 
-    /// <summary>True if the shortlist has room for every cell.</summary>
-    public bool KeepsAllCells => _grid.Count <= _capacity;
-
-    private IReadOnlyList<CellResult> Shortlist =>
-        [.. _named.Concat(_candidates.UnorderedItems.Select(item => item.Element)).OrderBy(result => result.Cell)];
+    /// <summary>Returns the number of places on the shortlist of a campaign, apart from those of named cells.</summary>
+    public static int GetCapacity(Campaign campaign) =>
+        (int)Math.Max(MinShortlistCells, MaxShortlistBytes / GetCellBytes(campaign));
 
     /// <summary>Creates the decision of a campaign from its results.</summary>
     public static SweepDecision Create(Campaign campaign, IEnumerable<CellResult> results)
@@ -80,33 +97,53 @@ public sealed class SweepDecision
     /// <summary>Adds the result of one cell. Cells may be added in any order, each once.</summary>
     public void Add(CellResult result)
     {
-        if (_campaign.GetCellName(result.Cell) is not null)
+        if (_promising is null || _campaign.GetCellName(result.Cell) is not null)
         {
-            _named.Add(result);
+            _kept.Add(result);
+        }
+
+        if (_promising is null)
+        {
             return;
         }
 
-        _candidates.Enqueue(result, GetPromise(result));
-        if (_candidates.Count > _capacity)
+        if (result.Error is not null)
         {
-            _omitted.Add(_candidates.Dequeue());
+            _counts.Add(result);
+            _promising.AddError(result);
+            return;
+        }
+
+        var cell = Frontier.EvaluateCell(_campaign, _grid, result);
+        _counts.Add(cell);
+        _promising.Add(result, cell);
+        if (cell.IsSwept)
+        {
+            _saltelliCells?.Add(new EvaluatedCell(cell.Index, cell.Settings, cell.Objectives, Limits: []));
         }
     }
 
+    /// <summary>Runs the <see cref="DecisionProcess"/> on a sweep that keeps all its cells.</summary>
+    /// <exception cref="InvalidOperationException">The sweep is too large for that.</exception>
+    public DecisionEvidence GatherEvidence(ICaseRunner runner, bool forReport, CancellationToken stop) =>
+        GatherEvidence(runner, _ => throw new InvalidOperationException("A cell was left out."), forReport, stop);
+
     /// <summary>Runs the <see cref="DecisionProcess"/> on the shortlist. Every cell must have been added.</summary>
     /// <param name="runner">The executor of further cases of the campaign.</param>
-    /// <param name="forReport">True to add the <see cref="DiagnosticReruns"/>, unless the run is too large.</param>
+    /// <param name="readSwept">Returns the result of a cell that is not on the shortlist.</param>
+    /// <param name="forReport">True to add the <see cref="DiagnosticReruns"/>.</param>
     /// <param name="stop">Cancels the process between its steps.</param>
-    public DecisionEvidence GatherEvidence(ICaseRunner runner, bool forReport, CancellationToken stop)
+    public DecisionEvidence GatherEvidence(
+        ICaseRunner runner, Func<long, CellResult> readSwept, bool forReport, CancellationToken stop)
     {
         var appending = new AppendingRunner(_campaign, runner);
         if (SearchWork is not null)
         {
-            return SearchWork(Shortlist, appending, stop);
+            return SearchWork(Results, appending, stop);
         }
 
-        var evidence = DecisionProcess.Run(_campaign, Shortlist, appending, stop);
-        if (!forReport || _grid.Count > MaxRankedCells)
+        var evidence = DecisionProcess.Run(_campaign, Results, KeepsAllCells ? null : readSwept, appending, stop);
+        if (!forReport)
         {
             return evidence;
         }
@@ -117,30 +154,38 @@ public sealed class SweepDecision
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>
     public DecisionState GetState(DecisionEvidence evidence) =>
-        new(_campaign, Shortlist, SearchWork is null ? evidence : DecisionEvidence.None);
+        new(_campaign, Results, SearchWork is null ? evidence : DecisionEvidence.None);
 
     /// <summary>Returns the verdict of the run and its findings. Every host obtains them here.</summary>
     /// <param name="evidence">The evidence for these results. While it is pending, the run is incomplete.</param>
     /// <param name="isFinished">True if the run has completed.</param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public RunAssessment Assess(DecisionEvidence evidence, bool isFinished, long disputedCells) =>
-        RunAssessor.Assess(GetState(evidence), isFinished && !evidence.IsPending, disputedCells, _omitted);
-
-    private Promise GetPromise(CellResult result)
+    public RunAssessment Assess(DecisionEvidence evidence, bool isFinished, long disputedCells)
     {
-        if (KeepsAllCells || result.Error is not null)
-        {
-            return new Promise(Rank: int.MaxValue, Fragility: 0, Cost: 0, result.Cell);
-        }
-
-        var cell = Frontier.EvaluateCell(_campaign, _grid, result);
-        return new Promise(Frontier.Rank(cell), CellRanking.GetFragility(cell), _goal.GetCost(cell), result.Cell);
+        var state = GetState(evidence);
+        var omitted = KeepsAllCells ? null : _counts.Without(state.SweepResults.Concat(state.Evidence.Recalled));
+        return RunAssessor.Assess(state, isFinished && !evidence.IsPending, disputedCells, omitted);
     }
 
-    /// <summary>The sort key of a cell. A larger value in any field makes the cell less promising.</summary>
-    private readonly record struct Promise(int Rank, int Fragility, double Cost, long Cell) : IComparable<Promise>
+    /// <summary>Returns the recommendation with the Pareto frontier and the sensitivities.</summary>
+    /// <remarks>Both would be misleading for a part of the cells that was chosen by its results, and are omitted.
+    /// </remarks>
+    public Frontier ComputeFrontier(DecisionState state)
     {
-        public int CompareTo(Promise other) =>
-            (other.Rank, other.Fragility, other.Cost, other.Cell).CompareTo((Rank, Fragility, Cost, Cell));
+        if (KeepsAllCells || state.Results.Count - state.Evidence.ExtraCells.Count == _counts.Done)
+        {
+            return Frontier.Compute(state.Campaign, state.Grid, state.Results, state.Evidence);
+        }
+
+        return _saltelliCells is null
+            ? state.Frontier
+            : state.Frontier.AddEffects([.. _saltelliCells.OrderBy(cell => cell.Index)], _grid);
+    }
+
+    private static long GetCellBytes(Campaign campaign)
+    {
+        var criteria = campaign.CriterionStatistics().Count;
+        var estimates = campaign.Measures.Count * campaign.Statistics.Count;
+        return DerivedBytes + CellResult.GetByteCount(estimates, campaign.StressCases.All.Count, criteria, criteria);
     }
 }

@@ -22,6 +22,9 @@ public sealed record DecisionEvidence : ICellEvidence
     /// <summary>True if the checks after the sweep have yet to run.</summary>
     public bool IsPending { get; private init; }
 
+    /// <summary>The results of the sweep that the decision needed, although its shortlist had left them out.</summary>
+    public IReadOnlyList<CellResult> Recalled { get; init; } = [];
+
     /// <summary>The settings of added configurations. They are numbered after the cells of the campaign.</summary>
     public IReadOnlyList<double[]> ExtraCells { get; init; } = [];
 

@@ -20,7 +20,8 @@ public sealed class DecisionState
         Evidence = evidence;
         Campaign = AddCells(campaign, evidence.ExtraCells);
         Grid = new CellGrid(Campaign.Sweep, Campaign.Seed);
-        Results = [.. evidence.Results.Concat(results).DistinctBy(result => result.Cell).OrderBy(r => r.Cell)];
+        var newestFirst = evidence.Results.Concat(evidence.Recalled).Concat(results);
+        Results = [.. newestFirst.DistinctBy(result => result.Cell).OrderBy(r => r.Cell)];
     }
 
     /// <summary>The campaign, including the added cells.</summary>
@@ -29,7 +30,7 @@ public sealed class DecisionState
     /// <summary>The cells of <see cref="Campaign"/>.</summary>
     public CellGrid Grid { get; }
 
-    /// <summary>The results of the sweep, without the revisions in the evidence.</summary>
+    /// <summary>The shortlist of the sweep, without the revisions in the evidence.</summary>
     public IReadOnlyList<CellResult> SweepResults { get; }
 
     /// <summary>The best available result of each cell, in cell order.</summary>

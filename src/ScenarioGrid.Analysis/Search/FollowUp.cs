@@ -25,6 +25,9 @@ public static class FollowUp
 
     private const string ChallengePrefix = "challenge-";
 
+    /// <summary>A search keeps all its cells. They may take the memory of this many shortlists.</summary>
+    private const int MaxShortlists = 8;
+
     /// <summary>Creates the work that follows a sweep, or returns null if there is none.</summary>
     /// <param name="campaign">The submitted campaign.</param>
     /// <param name="followUp">The name of the work, or null for the decision.</param>
@@ -37,7 +40,8 @@ public static class FollowUp
         }
 
         var cells = campaign.Sweep.Only ?? [];
-        if (cells.Count == 0 || campaign.Limits.Count == 0 || !new SweepDecision(campaign).KeepsAllCells)
+        var fitsInMemory = cells.Count <= MaxShortlists * SweepDecision.GetCapacity(campaign);
+        if (cells.Count == 0 || campaign.Limits.Count == 0 || !fitsInMemory)
         {
             throw new FormatException(
                 "a followUp other than 'none' needs limits, and a 'sweep.only' whose results fit in memory");
@@ -56,7 +60,7 @@ public static class FollowUp
 
         var open = whole.WithoutProposal();
         var stages = ParseStages(followUp, cells.Count);
-        return new SweepDecision(campaign)
+        return new SweepDecision(campaign, capacity: cells.Count)
         {
             SearchWork = (results, runner, stop) =>
             {

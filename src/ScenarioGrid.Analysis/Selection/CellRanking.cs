@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Selection;
 
@@ -63,24 +62,8 @@ internal sealed class CellRanking(DecisionRule rule, IReadOnlyList<EvaluatedCell
     /// stress case precede those that fail the base case. The violations in the base case are compared next, then the
     /// stress cases, then the point estimates and finally the goal.
     /// </summary>
-    public EvaluatedCell FindClosestToPassing()
-    {
-        // One unbounded interval would make every sum infinite, and hide the differences in the other limits.
-        static double SumViolations(IEnumerable<LimitVerdict> limits) =>
-            limits.Sum(limit => double.IsFinite(limit.BoundViolation) ? limit.BoundViolation : limit.EstimateViolation);
-        static (bool, bool) GetFailure(EvaluatedCell cell) => (
-            cell.Verdict == Verdict.Fail,
-            cell.AttackVerdict == Verdict.Fail || cell.Limits.Any(limit => limit.Verdict == Verdict.Fail));
-        static (double, int) GetViolation(EvaluatedCell cell) =>
-            (SumViolations(cell.Limits), cell.Limits.Count(limit => !double.IsFinite(limit.BoundViolation)));
-        var groups = cells.GroupBy(cell => (
-            GetFailure(cell),
-            GetViolation(cell),
-            GetFragility(cell),
-            cell.StressCases.Sum(result => result.IsAccepted ? 0 : SumViolations(result.Limits)),
-            cell.Limits.Sum(limit => limit.EstimateViolation)));
-        return ChooseByGoal([.. groups.MinBy(group => group.Key)!]);
-    }
+    public EvaluatedCell FindClosestToPassing() =>
+        ChooseByGoal([.. cells.GroupBy(Shortfall.From).MinBy(group => group.Key)!]);
 
     /// <summary>Returns the indices of the axes on which a cell differs from the current configuration.</summary>
     public IEnumerable<int> GetChangedAxes(EvaluatedCell cell) => rule.CurrentSettings is { } current

@@ -19,10 +19,16 @@ internal static class Circumstances
             return [];
         }
 
+        return frontier.Cells.OrderBy(cell => GetMildness(campaign, cell));
+    }
+
+    /// <summary>Returns a key that is smaller for a harsher circumstance.</summary>
+    public static ((double, int) Severity, long Order) GetMildness(Campaign campaign, EvaluatedCell cell)
+    {
         // Where no cell shows a loss, the harshest is probably at an end of the ranges.
         bool IsAtEnd(Axis axis, double value) => axis.Bounds is var (low, high) && (value == low || value == high);
-        int CountEnds(EvaluatedCell cell) => campaign.Sweep.Axes.Zip(cell.Settings, IsAtEnd).Count(isAtEnd => isAtEnd);
-        return frontier.Cells.OrderBy(cell => (cell.Margin, -CountEnds(cell), -cell.Index));
+        var ends = campaign.Sweep.Axes.Zip(cell.Settings, IsAtEnd).Count(isAtEnd => isAtEnd);
+        return ((cell.Margin, -ends), -cell.Index);
     }
 
     private static bool AreSwept(Frontier frontier, Campaign campaign) =>

@@ -65,8 +65,7 @@ public sealed record Frontier(
         }
 
         int[] directed = [.. Enumerable.Range(0, objectives.Count).Where(o => !objectives[o].IsReportOnly)];
-        List<EvaluatedCell> swept = [.. cells.Where(c => c.IsSwept)];
-        frontier = frontier with { Effects = [.. objectives.Select((_, o) => ComputeSensitivity(swept, grid, o))] };
+        frontier = frontier.AddEffects([.. cells.Where(c => c.IsSwept)], grid);
         static bool Competes(EvaluatedCell cell) => !cell.IsStopped && cell.Verdict != Verdict.Fail;
         var complete = frontier with { Cells = [.. cells.Where(Competes)] };
         if (directed.Length == 0 || complete.Cells.Count == 0)
@@ -85,6 +84,10 @@ public sealed record Frontier(
 
         return frontier with { IsOnFrontier = isOnFrontier, MembershipProbability = probabilities };
     }
+
+    /// <summary>Adds the sensitivities, from the objectives of all swept cells.</summary>
+    internal Frontier AddEffects(List<EvaluatedCell> swept, CellGrid grid) =>
+        this with { Effects = [.. Objectives.Select((_, objective) => ComputeSensitivity(swept, grid, objective))] };
 
     /// <summary>Finds the Pareto frontier over the objectives with the given indices.</summary>
     private Frontier AddMembership(int[] directed, ulong seed)

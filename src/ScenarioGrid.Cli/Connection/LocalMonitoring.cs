@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Client.Remote;

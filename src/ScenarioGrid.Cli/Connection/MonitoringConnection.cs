@@ -1,3 +1,4 @@
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 
@@ -8,14 +9,14 @@ internal sealed class MonitoringConnection : IAsyncDisposable
 {
     private readonly IAsyncDisposable _connection;
 
-    public MonitoringConnection(ClusterConnection cluster)
+    public MonitoringConnection(GridClient cluster)
     {
         _connection = cluster;
         Registry = cluster.Registry;
         Monitors = cluster.Monitors;
         Campaigns = cluster.Service;
         Address = cluster.Address;
-        Caller = ClusterConnection.Caller;
+        Caller = cluster.Caller;
         IsRunning = true;
     }
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Connection;
@@ -7,7 +8,7 @@ namespace ScenarioGrid.Cli.Connection;
 /// A cached list of the silos. It is unknown to callers who may not read the cluster status.
 /// </summary>
 /// <param name="link">The cluster.</param>
-internal sealed class SiloList(ClusterConnection link)
+internal sealed class SiloList(GridClient link)
 {
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(2);
 
@@ -22,7 +23,7 @@ internal sealed class SiloList(ClusterConnection link)
         var isOperator = campaign.Tasks?.Coordinator is not null;
         if (isOperator && (!_clock.IsRunning || _clock.Elapsed >= RefreshInterval))
         {
-            _silos = (await link.Service.GetClusterStatusAsync(ClusterConnection.Caller)).Silos;
+            _silos = (await link.Service.GetClusterStatusAsync(link.Caller)).Silos;
             _clock.Restart();
         }
 

@@ -32,7 +32,7 @@ internal static class BacktestPrinter
             : new { summary.ResultHash, BadDebt = badDebt });
     }
 
-    private static void Print(IEnumerable<MemoTable> tables, IEnumerable<string> sentences, Terminal terminal)
+    private static void Print(IEnumerable<TextTable> tables, IEnumerable<string> sentences, Terminal terminal)
     {
         foreach (var table in tables)
         {

@@ -89,7 +89,7 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
             Enumerable.Range(1, Math.Max(1, variable.Count))
                 .Select(i => variable.Format(model.Layout.GetValue(rule.Trace[step].State, variable.Name, i))));
 
-        var rows = rule.Trace.Select((step, i) => (IReadOnlyList<MemoValue>)
+        var rows = rule.Trace.Select((step, i) => (IReadOnlyList<TextValue>)
             [FormattableString.Invariant($"{i + 1}"), step.Action ?? InitialStep, .. FormatValues(i)]);
         terminal.WriteTable(["step", "action", .. names], rows, keyColumns: 2);
     }
@@ -106,7 +106,7 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
             [.. constants, .. properties, "states", "depth", "findings"], [.. _entries.Select(CreateRow)]);
     }
 
-    private static IReadOnlyList<MemoValue> CreateRow(Entry entry)
+    private static IReadOnlyList<TextValue> CreateRow(Entry entry)
     {
         var rules = entry.Outcome.Rules;
         var findings = rules.Where(rule => !rule.IsProperty && rule.Holds != true);
@@ -137,7 +137,7 @@ internal sealed class CheckPrinter(Terminal terminal, bool isJson)
         Terminal.WriteLine();
         terminal.WriteTable(
             [$"{_entries[0].Point[0].Constant} \\ {_entries[0].Point[1].Constant}", .. columns.Select(c => $"{c}")],
-            [.. rows.Select(r => (IReadOnlyList<MemoValue>)[$"{r}", .. columns.Select(c => GetSymbol(r, c))])]);
+            [.. rows.Select(r => (IReadOnlyList<TextValue>)[$"{r}", .. columns.Select(c => GetSymbol(r, c))])]);
 
         string GetSymbol(BigInteger row, BigInteger column) =>
             _entries.First(a => a.Point[0].Value == row && a.Point[1].Value == column).Outcome.Verdict switch

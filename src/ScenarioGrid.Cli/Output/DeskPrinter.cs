@@ -18,16 +18,16 @@ internal static class DeskPrinter
     {
         var time = desk.Book.Time.ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
         var optionValue = desk.Markets.Sum(risk => risk.Greeks.OptionValue);
-        terminal.WriteParagraph($"At the quotes of {time} UTC, the desk has {FormatAmount(desk.Book.Equity)} USD of "
-            + $"equity, including options worth {FormatAmount(optionValue)} USD.");
-        terminal.WriteTable(new MemoTable(
+        terminal.WriteParagraph($"At the quotes of {time} UTC, the desk has {FormatDollars(desk.Book.Equity)} of "
+            + $"equity, including options worth {FormatDollars(optionValue)}.");
+        terminal.WriteTable(new TextTable(
             "Greeks: delta in coins, gamma in coins per 1 %, vega in USD per point, theta in USD per day",
             ["Underlying", "Price", "Option value", "Delta", "Gamma", "Vega", "Theta"],
             desk.Markets.Select(FormatGreeks)));
         terminal.WriteTable(CreateMatrix(desk));
         if (desk.HasMargin)
         {
-            terminal.WriteTable(new MemoTable(
+            terminal.WriteTable(new TextTable(
                 desk.Shock is null ? "Derive's margin in USD" : "Derive's margin in USD, after the shock",
                 ["Account", "Equity", "Initial", "Maintenance", "Liquidatable"],
                 desk.Accounts.Select(FormatMargin)));
@@ -39,13 +39,13 @@ internal static class DeskPrinter
             desk.Shock is { } shock ? StyledText.Bold(DescribeShock(desk, shock)) : StyledText.Faint(Advice));
     }
 
-    private static MemoTable CreateMatrix(DeskExposure desk)
+    private static TextTable CreateMatrix(DeskExposure desk)
     {
         var columns = DeskExposure.VolatilityMoves;
         string[] FormatRow(double priceMove) =>
             [FormatMove(priceMove), .. columns.Select(move => FormatAmount(desk.ComputeProfit(priceMove, move)))];
 
-        return new MemoTable(
+        return new TextTable(
             "Profit in USD after moves of all prices and all implied volatilities (IV)",
             ["Price", .. columns.Select(move => $"IV {FormatMove(move)}")],
             DeskExposure.PriceMoves.Select(FormatRow));
@@ -57,10 +57,12 @@ internal static class DeskPrinter
             $"{market.Name} {FormatMove(move.Price)} with implied volatility {FormatMove(move.Volatility)}");
         var amount = Math.Abs(desk.Profit);
         var share = Figures.Format(amount / desk.Book.Equity, Fraction.Info);
-        var deficit = desk.NegativeEquity > 0 ? $" Negative equity is {FormatAmount(desk.NegativeEquity)} USD." : "";
+        var deficit = desk.NegativeEquity > 0 ? $" Negative equity is {FormatDollars(desk.NegativeEquity)}." : "";
         return $"After {string.Join(" and ", moves)}, the desk {(desk.Profit < 0 ? "loses" : "gains")} "
-            + $"{FormatAmount(amount)} USD, or {share} of its equity.{deficit}";
+            + $"{FormatDollars(amount)}, or {share} of its equity.{deficit}";
     }
+
+    private static string FormatDollars(double amount) => $"{(amount < 0 ? "-" : "")}${FormatAmount(Math.Abs(amount))}";
 
     private static string[] FormatGreeks(MarketRisk risk)
     {

@@ -1,6 +1,6 @@
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Import.Rpc;
 
@@ -74,7 +74,8 @@ internal static class ExitCode
     /// <summary>Returns the exit code for a cluster that cannot be used.</summary>
     public static int FromFailure(ConnectionFailure failure) => failure switch
     {
-        ConnectionFailure.InvalidAddress => Usage,
+        ConnectionFailure.InvalidAddress or ConnectionFailure.InvalidSecret => Usage,
+        ConnectionFailure.PluginMismatch => Usage,
         ConnectionFailure.Busy => Busy,
         _ => Unreachable,
     };

@@ -109,7 +109,7 @@ internal static partial class ExplanationPrinter
             Terminal.WriteLine();
             terminal.WriteParagraph(StyledText.Bold(table.Name));
             terminal.WriteTable([.. table.Columns.Select(c => c.ToUpperInvariant())],
-                [.. table.Rows.Select(r => (IReadOnlyList<MemoValue>)[.. r.Select(v => v.Text)])]);
+                [.. table.Rows.Select(r => (IReadOnlyList<TextValue>)[.. r.Select(v => v.Text)])]);
         }
     }
 

@@ -1,8 +1,7 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -21,7 +20,7 @@ internal static class ExposurePrinter
             terminal.WriteParagraph(sentence);
         }
 
-        MemoTable[] tables =
+        TextTable[] tables =
         [
             Shorten(text.Assets), text.LargestAccounts, text.Health, Shorten(text.PriceMoves), Shorten(text.Shortfalls),
             Shorten(text.Depegs), Shorten(text.DepegShortfalls), .. text.PegFailures, Shorten(text.ThresholdCuts),
@@ -68,7 +67,7 @@ internal static class ExposurePrinter
     }
 
     /// <summary>Prints the title, the tables and the notes of a block, unless it is empty.</summary>
-    public static void Print(MemoBlock block, Terminal terminal)
+    public static void Print(TextBlock block, Terminal terminal)
     {
         if (block.IsEmpty)
         {
@@ -89,7 +88,7 @@ internal static class ExposurePrinter
     }
 
     private static void Print(
-        string title, IEnumerable<string> sentences, IEnumerable<MemoBlock> blocks, Terminal terminal)
+        string title, IEnumerable<string> sentences, IEnumerable<TextBlock> blocks, Terminal terminal)
     {
         terminal.WriteParagraph(StyledText.Bold(title));
         foreach (var sentence in sentences)
@@ -105,7 +104,7 @@ internal static class ExposurePrinter
         Terminal.WriteLine();
     }
 
-    private static MemoTable Shorten(MemoTable table) => table.Rows.Count <= MaxRows
+    private static TextTable Shorten(TextTable table) => table.Rows.Count <= MaxRows
         ? table
         : table with
         {

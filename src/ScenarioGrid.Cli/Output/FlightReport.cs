@@ -33,7 +33,7 @@ internal sealed class FlightReport(FlightEstimate flight, DataOrigin origin, dou
     {
         terminal.WriteParagraph($"Flight of liquidity: {DescribeCoverage(flight, start)}.");
         string[][] rows = [FormatHour("Median", flight.Median), FormatHour("Worst", flight.Minimum)];
-        terminal.WriteTable(new MemoTable(
+        terminal.WriteTable(new TextTable(
             "Depth as a share of its median before the start", ["Hour", "Remaining", "Fraction withdrawn"], rows));
         Terminal.WriteLine();
         terminal.WriteParagraph("Set the fraction of the campaign's liquidity-flight, or add this line under 'stress'. "

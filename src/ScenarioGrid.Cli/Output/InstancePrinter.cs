@@ -3,7 +3,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -133,7 +133,7 @@ internal static class InstancePrinter
             + "what new deposits can borrow in addition."));
     }
 
-    private static MemoValue[] CreateStakeRow(InstanceStatus status, AssetStake stake) =>
+    private static TextValue[] CreateStakeRow(InstanceStatus status, AssetStake stake) =>
     [
         status.Name, status.Chain ?? "-", stake.Asset, FormatBound(stake.Held), FormatBound(stake.Loss),
         FormatBound(stake.OpenCredit), TimeText.FormatAge(status.Latest?.ConfirmedTime),
@@ -166,28 +166,28 @@ internal static class InstancePrinter
         row => [FormatNumber(row.Version), TimeText.Format(row.DataTime), FormatNumber(row.Block?.Number)], terminal);
 
     private static void PrintTable<T>(
-        string caption, string[] headings, T[] items, Func<T, MemoValue[]> createRow, Terminal terminal)
+        string caption, string[] headings, T[] items, Func<T, TextValue[]> createRow, Terminal terminal)
     {
         if (items.Length > 0)
         {
-            terminal.WriteTable(MemoTable.FromValues(headings, items.Select(createRow)) with { Caption = caption });
+            terminal.WriteTable(TextTable.FromValues(headings, items.Select(createRow)) with { Caption = caption });
         }
     }
 
-    private static MemoValue[] CreateRow(InstanceStatus status) =>
+    private static TextValue[] CreateRow(InstanceStatus status) =>
     [
         status.Name, status.Owner, FormatCategory(status), status.Kind, status.Chain ?? "-",
         FormatNumber(status.Latest?.Version), TimeText.FormatAge(status.Latest?.ConfirmedTime),
         FormatRefresh(status.Refresh), FormatNumber(status.Monitors.Length),
     ];
 
-    private static MemoValue[] CreateMoveRow(DebtAfterMove row) =>
+    private static TextValue[] CreateMoveRow(DebtAfterMove row) =>
     [
         row.Factor, FormatShare(row.Move), Figures.FormatDollars(row.LiquidatableDebt),
         Figures.FormatDollars(row.DebtAboveCollateral),
     ];
 
-    private static MemoValue FormatRefresh(RefreshStatus? refresh)
+    private static TextValue FormatRefresh(RefreshStatus? refresh)
     {
         if (refresh is null)
         {
@@ -196,7 +196,7 @@ internal static class InstancePrinter
 
         var text = $"every {Terminal.FormatDuration(refresh.Schedule.IntervalSeconds)}"
             + (refresh.IsPending ? ", pending" : "");
-        return refresh.Error is null ? text : new MemoValue($"{text}, FAILED", Verdict.Fail);
+        return refresh.Error is null ? text : new TextValue($"{text}, FAILED", Verdict.Fail);
     }
 
     private static string FormatRange(DebtByHealth row) => row.To is { } to

@@ -20,7 +20,7 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
     /// <summary>Prints the comparison of models, the estimates and the tests.</summary>
     public void Print(Terminal terminal)
     {
-        void PrintSection(string title, string[] headings, IEnumerable<MemoValue[]> rows)
+        void PrintSection(string title, string[] headings, IEnumerable<TextValue[]> rows)
         {
             Terminal.WriteLine();
             terminal.WriteParagraph(title);
@@ -39,7 +39,7 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
         {
             PrintSection($"{market.Name}: {market.Kind}. {DescribeSample(market)}",
                 ["parameter", "value", "standard error"],
-                market.Parameters.Select(p => new MemoValue[] { p.Info.Name, p.Text, DescribeError(p) }));
+                market.Parameters.Select(p => new TextValue[] { p.Info.Name, p.Text, DescribeError(p) }));
         }
 
         if (result.Correlations.Count > 0)
@@ -203,19 +203,19 @@ internal sealed class MarketCalibrationReport(MarketCalibration result, IReadOnl
 
     private static int CountRejections(ModelScore score) => score.Tests.Sum(tests => tests.Count(t => t.IsRejected));
 
-    private static MemoValue[] GetCells(FittedCorrelation pair) =>
+    private static TextValue[] GetCells(FittedCorrelation pair) =>
     [
         $"{pair.First}, {pair.Second}", $"{pair.Observed:0.000}", $"{pair.StandardError:0.000}",
         $"{pair.Simulated:0.000}", $"{pair.Value:0.000}",
     ];
 
-    private static MemoValue[] GetCells(FittedMarket market, ValueAtRiskTest test) =>
+    private static TextValue[] GetCells(FittedMarket market, ValueAtRiskTest test) =>
     [
         market.Name, DescribeLevel(test), $"{test.Periods}", $"{test.Exceedances}", $"{test.ExpectedExceedances:0.0}",
         FormatPValue(test.KupiecPValue), FormatPValue(test.ChristoffersenPValue), DescribeOutcome(test),
     ];
 
-    private MemoValue[] GetCells(ModelScore score) =>
+    private TextValue[] GetCells(ModelScore score) =>
     [
         score.Model, $"{score.Parameters}", $"{score.LogLikelihood:0.0}", $"{score.Bic - result.Comparison[0].Bic:0.0}",
         $"{CountRejections(score)} of {score.Tests.Sum(tests => tests.Count)}",

@@ -88,7 +88,7 @@ internal static class MonitorPrinter
         Array.ForEach(evaluation.Changes, change => terminal.WriteItem("Changed:  ", change));
     }
 
-    private static MemoValue[] CreateRow(MonitorStatus status) =>
+    private static TextValue[] CreateRow(MonitorStatus status) =>
     [
         status.Name, FormatState(status.State), TimeText.FormatAge(status.Since),
         status.LastEvaluation is { } evaluation ? TimeText.Format(evaluation.Time) : "-",
@@ -96,18 +96,18 @@ internal static class MonitorPrinter
         Format(status.UndeliveredAlerts),
     ];
 
-    private static MemoValue[] CreateLimitRow(LimitReading limit, bool isCurrent) =>
+    private static TextValue[] CreateLimitRow(LimitReading limit, bool isCurrent) =>
     [
         limit.Text, limit.ValueText, limit.Case ?? "base case",
         isCurrent || limit.Verdict != Verdict.Pass
             ? FormatVerdict(limit.Verdict)
-            : new MemoValue("not current", Verdict.Undecided),
+            : new TextValue("not current", Verdict.Undecided),
     ];
 
     private static string FormatInput(MonitorInput input) =>
         input.IsFixed ? $"{input.Instance} (fixed at version {Format(input.Version)})" : input.Instance;
 
-    private static MemoValue[] CreateHistoryRow(MonitorEntry entry) =>
+    private static TextValue[] CreateHistoryRow(MonitorEntry entry) =>
     [
         Format(entry.Number), TimeText.Format(entry.Time), FormatKind(entry.Kind), FormatState(entry.State),
         entry.Run ?? "-", string.Join(", ", entry.Alerts.Select(FormatAlert).DefaultIfEmpty("-")),
@@ -119,14 +119,14 @@ internal static class MonitorPrinter
     private static string FormatKind(MonitorEntryKind kind) =>
         kind == MonitorEntryKind.StateChange ? "change of status" : kind.ToString().ToLowerInvariant();
 
-    private static MemoValue FormatVerdict(Verdict verdict) => verdict switch
+    private static TextValue FormatVerdict(Verdict verdict) => verdict switch
     {
         Verdict.Pass => new("pass", Verdict.Pass),
         Verdict.Fail => new("fail", Verdict.Fail),
         _ => new("undecided", Verdict.Undecided),
     };
 
-    private static MemoValue FormatState(MonitorState state) => state switch
+    private static TextValue FormatState(MonitorState state) => state switch
     {
         MonitorState.Pass => new("PASS", Verdict.Pass),
         MonitorState.Fail or MonitorState.Error => new(state.ToString().ToUpperInvariant(), Verdict.Fail),

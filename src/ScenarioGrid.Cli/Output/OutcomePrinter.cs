@@ -9,7 +9,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Output;
@@ -30,20 +29,20 @@ internal static class OutcomePrinter
                 OutputFile.Write("-", stream => ReportFormats.Find(output).Write(data, stream));
                 break;
             case "jsonl":
-                foreach (var cell in data.Cells)
+                foreach (var cell in outcome.AllResults.Select(data.Evaluate).OfType<EvaluatedCell>())
                 {
                     Terminal.WriteLine(JsonLine(data, cell));
                 }
 
                 break;
             default:
-                terminal.WriteLines(new TerminalSummary(data, runFolder).LayOutSummary());
+                terminal.WriteLines(Describe(outcome, runFolder).LayOutSummary());
                 break;
         }
     }
 
     /// <summary>Formats a verdict with a symbol and a colour.</summary>
-    public static MemoValue FormatVerdict(Verdict verdict) => verdict switch
+    public static TextValue FormatVerdict(Verdict verdict) => verdict switch
     {
         Verdict.Pass => new("✓ pass", Verdict.Pass),
         Verdict.Fail => new("✗ FAIL", Verdict.Fail),
@@ -59,7 +58,7 @@ internal static class OutcomePrinter
     /// <param name="terminal">The output.</param>
     public static void PrintDetails(RunOutcome outcome, string? runFolder, Terminal terminal)
     {
-        terminal.WriteLines(new TerminalSummary(new ReportData(outcome), runFolder).LayOutDetails(terminal.Width));
+        terminal.WriteLines(Describe(outcome, runFolder).LayOutDetails(terminal.Width));
         if (outcome.Campaign.Objectives.Count == 0)
         {
             PrintMeasures(outcome, terminal);
@@ -67,11 +66,11 @@ internal static class OutcomePrinter
 
         var failed = outcome.Frontier.Failed;
         PrintFailed(outcome.Provenance.Run, outcome.Grid, failed.Take(MaxFailedCells), terminal);
-        PrintOmittedCount("Failed configurations", failed.Count - MaxFailedCells);
+        PrintOmittedCount("Failed configurations", outcome.Assessment.Counts.Errors - MaxFailedCells);
     }
 
     /// <summary>Prints the error and the settings of each failed cell, and the command that replays it.</summary>
-    public static void PrintFailed(string run, CellGrid grid, IEnumerable<CellResult> cells, Terminal terminal)
+    private static void PrintFailed(string run, CellGrid grid, IEnumerable<CellResult> cells, Terminal terminal)
     {
         foreach (var failed in cells)
         {
@@ -86,6 +85,9 @@ internal static class OutcomePrinter
         ? "nothing is swept"
         : string.Join(", ", grid.Axes.Select((a, i) => $"{a.Name} = {a.FormatValue(settings[i])}"));
 
+    private static TerminalSummary Describe(RunOutcome outcome, string? runFolder) =>
+        new(new ReportData(outcome) { RunFolder = runFolder });
+
     private static void PrintMeasures(RunOutcome outcome, Terminal terminal)
     {
         foreach (var result in outcome.Results.Where(r => r.Error is null).Take(MaxMeasureTables))
@@ -98,14 +100,15 @@ internal static class OutcomePrinter
                     GetEstimate(campaign, result, measure, statistic).Value, campaign.GetUnit(measure, statistic),
                     Figures.GetLimits(campaign, measure, statistic)));
 
-            var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<MemoValue>)[m.Name, .. FormatStatistics(i)]);
+            var rows = campaign.Measures.Select((m, i) => (IReadOnlyList<TextValue>)[m.Name, .. FormatStatistics(i)]);
             terminal.WriteTable(["MEASURE", .. campaign.Statistics], rows);
         }
 
-        PrintOmittedCount("Configurations", outcome.Frontier.Cells.Count - MaxMeasureTables);
+        var counts = outcome.Assessment.Counts;
+        PrintOmittedCount("Configurations", counts.Done - counts.Errors - MaxMeasureTables);
     }
 
-    private static void PrintOmittedCount(string what, int count)
+    private static void PrintOmittedCount(string what, long count)
     {
         if (count > 0)
         {
@@ -157,7 +160,8 @@ internal static class OutcomePrinter
             var failedCases = cell.StressCases.Where(result => isFinal ? !result.IsAccepted : result.Fails);
             json.WriteStrings("failsIn", failedCases.Select(stressCase => stressCase.Name));
             json.WriteBoolean("stoppedEarly", cell.IsStopped);
-            json.WriteBoolean("onFrontier", data.IsOnFrontier(cell.Index));
+            json.WritePropertyName("onFrontier");
+            JsonSerializer.Serialize(json, data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
             json.WriteEndObject();
         }

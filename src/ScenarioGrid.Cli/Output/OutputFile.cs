@@ -12,13 +12,28 @@ internal static class OutputFile
     {
         if (path == "-")
         {
-            using var memory = new MemoryStream();
-            write(memory);
-            Console.Out.Write(Encoding.UTF8.GetString(memory.GetBuffer(), 0, (int)memory.Length));
+            using var console = new ConsoleStream();
+            write(console);
             return;
         }
 
         AtomicFile.WriteResult(path, write);
         Terminal.WriteLine(path);
+    }
+
+    /// <summary>Passes UTF-8 text on to <see cref="Console.Out"/> as it is written, and keeps none of it.</summary>
+    private sealed class ConsoleStream : MemoryStream
+    {
+        private readonly Decoder _decoder = Encoding.UTF8.GetDecoder();
+
+        public override void Write(byte[] buffer, int offset, int count) => Write(buffer.AsSpan(offset, count));
+
+        public override void WriteByte(byte value) => Write([value]);
+
+        public override void Write(ReadOnlySpan<byte> buffer)
+        {
+            var text = new char[Encoding.UTF8.GetMaxCharCount(buffer.Length)];
+            Console.Out.Write(text, 0, _decoder.GetChars(buffer, text, flush: false));
+        }
     }
 }

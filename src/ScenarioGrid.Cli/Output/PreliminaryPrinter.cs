@@ -1,4 +1,5 @@
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;

@@ -29,7 +29,7 @@ internal sealed class RecoveryReport(RecoveryFit fit, DataOrigin origin, double 
     public void Print(Terminal terminal)
     {
         terminal.WriteParagraph($"Recovery after {Sample}. {Advice}");
-        terminal.WriteTable(new MemoTable(
+        terminal.WriteTable(new TextTable(
             "Share of a move that remains",
             ["After", "Median", "Fitted"],
             RecoveryEvents.Lags.Zip(fit.Medians, FormatLag)));
@@ -39,7 +39,7 @@ internal sealed class RecoveryReport(RecoveryFit fit, DataOrigin origin, double 
             FormatEstimate("refillHalfLife", fit.HalfLife, Second.Info),
             FormatEstimate("refillTime of a pool", fit.RefillTime, Second.Info),
         ];
-        terminal.WriteTable(new MemoTable("Fitted parameters", ["Parameter", "Estimate", "90 % interval"], parameters));
+        terminal.WriteTable(new TextTable("Fitted parameters", ["Parameter", "Estimate", "90 % interval"], parameters));
     }
 
     /// <summary>Returns the estimates as parameters of instances, and their intervals as assumptions.</summary>

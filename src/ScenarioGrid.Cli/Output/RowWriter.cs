@@ -23,7 +23,7 @@ internal sealed class RowWriter : IDisposable
     private readonly string _format;
     private readonly IReadOnlyList<string> _columns;
     private readonly Terminal _terminal;
-    private readonly List<IReadOnlyList<MemoValue>> _table = [];
+    private readonly List<IReadOnlyList<TextValue>> _table = [];
     private readonly StringBuilder _chunk = new();
     private long _rows;
 

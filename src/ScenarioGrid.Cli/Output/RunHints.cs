@@ -1,5 +1,5 @@
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
@@ -12,15 +12,11 @@ internal static class RunHints
     public static string DescribeWriteError(Exception error) =>
         error is FileInUseException ? error.Message : $"cannot write: {error.Message}; free some disk space";
 
-    /// <summary>Prints the locations of the report and the forum post, or how to export a large run.</summary>
+    /// <summary>Prints the locations of the report and the forum post.</summary>
     public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {
-        terminal.WriteMessage(folder.IsLarge
-            ? $"{message}; folder: {folder.FullPath}"
-            : $"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
-        terminal.WriteMessage(folder.IsLarge
-            ? $"next: {ShellCommand.Format(["export", GetShortPath(folder)])} --out cells.csv"
-            : $"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
+        terminal.WriteMessage($"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
+        terminal.WriteMessage($"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
     }
 
     /// <summary>Returns the command that resumes a run, wherever its folder is and with its plug-ins.</summary>

@@ -164,11 +164,11 @@ internal sealed class Terminal
     /// <param name="rows">The rows, each with one value per heading.</param>
     /// <param name="keyColumns">The number of leading columns to repeat if the table is too wide and is split.</param>
     public void WriteTable(
-        IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<MemoValue>> rows, int keyColumns = 1) =>
-        WriteTable(MemoTable.FromValues(headings, rows) with { KeyColumns = keyColumns });
+        IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<TextValue>> rows, int keyColumns = 1) =>
+        WriteTable(TextTable.FromValues(headings, rows) with { KeyColumns = keyColumns });
 
     /// <summary>Writes a table to standard output. An empty line precedes its caption, if it has one.</summary>
-    public void WriteTable(MemoTable table)
+    public void WriteTable(TextTable table)
     {
         if (table.Caption is { } caption)
         {

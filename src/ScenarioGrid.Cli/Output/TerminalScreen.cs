@@ -34,14 +34,6 @@ internal sealed class TerminalScreen(Terminal terminal, string format) : IRunScr
     /// <summary>Prints the results that a run's folder contains.</summary>
     public async Task ShowStoredAsync(RunFolder run, CancellationToken stop)
     {
-        if (run.IsLarge)
-        {
-            var summary = await Cancellable.RunAsync(() => LargeRunSummary.Compute(run), stop);
-            run.CheckHash(summary.ResultHash);
-            LargeRunPrinter.Print(run, summary, format, terminal);
-            return;
-        }
-
         var outcome = await Cancellable.RunAsync(() => StoredRun.Analyse(run), stop);
         OutcomePrinter.Print(outcome, RunHints.GetShortPath(run), format, terminal);
     }

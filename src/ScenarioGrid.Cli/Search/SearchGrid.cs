@@ -1,4 +1,3 @@
-using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.Hosting;
@@ -13,7 +12,7 @@ namespace ScenarioGrid.Cli.Search;
 internal sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
 {
     /// <summary>Creates the grid of a search on a cluster.</summary>
-    public static SearchGrid FromCluster(ClusterConnection link, ComponentCatalog catalog) =>
+    public static SearchGrid FromCluster(GridClient link, ComponentCatalog catalog) =>
         new(link.ToRemoteCluster(catalog), link.CleanupClient, null);
 
     /// <summary>Creates the grid of a search in this process.</summary>

@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
@@ -241,7 +242,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     {
         if (grid.Embedded is { } embedded && _folders.TryGetValue(id, out var partial))
         {
-            await embedded.RestoreAsync(id, partial.Grid.Count, partial.Results);
+            await embedded.RestoreAsync(id, partial.Grid.Count, partial.Read());
         }
 
         // The id is recorded first, because a submission can succeed although its response never arrives.
@@ -249,13 +250,13 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
         var submission = new CampaignSubmission(round.Text, blockPaths, Id: id) { FollowUp = followUp };
         try
         {
-            await PluginSubmission.SubmitAsync(_client, submission, round);
+            await _client.SubmitCheckedAsync(submission, round);
         }
         catch (GridException e) when (e.Code == GridErrorCode.Conflict)
         {
             // An earlier attempt left this round behind, and it was cancelled or belongs to another engine.
             await _client.DiscardAsync(id, "replaced by a new attempt of its search");
-            await PluginSubmission.SubmitAsync(_client, submission, round);
+            await _client.SubmitCheckedAsync(submission, round);
         }
 
         var status = await _client.GetStatusAsync(id);

@@ -25,7 +25,7 @@ internal sealed class LocalSweep(RunFolder run, int workers, Action<RunProgress>
             ? new SingleThreadCellSource(paths, run.Work)
             : new EmbeddedCellSource(run, workers, paths);
         var plan = new ScenarioPlan(run.Campaign, run.Manifest.BlockPaths);
-        await cells.RunAsync(plan, run.Results, run.Add, progress, stop);
+        await cells.RunAsync(plan, run.Read(), run.Add, progress, stop);
         return run.Count == run.Grid.Count;
     }
 

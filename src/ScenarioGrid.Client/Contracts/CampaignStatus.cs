@@ -94,6 +94,9 @@ public sealed record CampaignStatus(
         let microseconds = Counts.GetValueOrDefault(CounterNames.MicrosecondsPrefix + phase)
         select new PhaseWork(phase, counter.Value, microseconds / 1e6);
 
+    /// <summary>Returns the progress in the form that a local run reports.</summary>
+    public RunProgress ToProgress() => new(Cells, Done, Failed, PathTicks) { PartialCells = Tasks?.PartialCells ?? 0 };
+
     /// <summary>Returns the current step and its tasks as text. It is empty if the campaign has ended.</summary>
     public string DescribeTasks()
     {

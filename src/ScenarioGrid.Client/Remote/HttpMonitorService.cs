@@ -1,6 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
-using static ScenarioGrid.Client.HttpTransport;
+using static ScenarioGrid.Client.Remote.HttpTransport;
 
 namespace ScenarioGrid.Client.Remote;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
-using static ScenarioGrid.Client.HttpTransport;
+using static ScenarioGrid.Client.Remote.HttpTransport;
 
 namespace ScenarioGrid.Client.Remote;
 

@@ -82,6 +82,24 @@ public sealed class CellGrid
     public long Nearest(long cell) => cell < SweptCount ? cell
         : Axes.Zip(Settings(cell)).Aggregate(0L, (n, a) => n * a.First.Levels + a.First.Nearest(a.Second));
 
+    /// <summary>Returns the cell of a full grid that has some settings, or null if there is none.</summary>
+    public long? Find(double[] settings)
+    {
+        var cell = 0L;
+        foreach (var (axis, value) in Axes.Zip(settings))
+        {
+            var level = axis.Nearest(value);
+            if (!IsFullGrid || !Axis.IsSame(axis.Value(level), value))
+            {
+                return null;
+            }
+
+            cell = cell * axis.Levels + level;
+        }
+
+        return cell;
+    }
+
     /// <summary>Returns the level index of an axis in a cell of a full grid.</summary>
     public int Level(long cell, int axis)
     {

@@ -7,12 +7,12 @@ public interface ICellSource
 {
     /// <summary>Runs every cell that has no result yet.</summary>
     /// <param name="plan">The campaign's plan.</param>
-    /// <param name="known">The results of an earlier attempt.</param>
+    /// <param name="known">The results of an earlier attempt, in cell order. They may be read twice.</param>
     /// <param name="arrived">Receives new results as they complete. Each cell is reported once.</param>
     /// <param name="progress">Receives the progress a few times per second.</param>
     /// <param name="stop">Cancels the run. Results that were already reported remain valid.</param>
     Task RunAsync(
-        ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
+        ScenarioPlan plan, IEnumerable<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop);
 }
 

@@ -31,12 +31,12 @@ public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, W
 
     /// <inheritdoc/>
     public async Task RunAsync(
-        ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
+        ScenarioPlan plan, IEnumerable<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop)
     {
         List<CellResult> results = [.. known];
         var cells = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
-        var missing = plan.Campaign.FirstCells.Concat(cells).Except(known.Select(result => result.Cell));
+        var missing = plan.Campaign.FirstCells.Concat(cells).Except(results.ConvertAll(result => result.Cell));
         var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues)
         {
             Recordings = RecordingStore.Shared,

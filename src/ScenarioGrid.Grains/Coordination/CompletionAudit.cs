@@ -89,11 +89,13 @@ internal sealed class CompletionAudit(
         var evidence = (stored is null ? null : DecisionFormat.Read(stored, outcome.Hash))
             ?? await decisions!.GatherEvidenceAsync(campaign, decision, cases, stop);
         assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
-        var hasMap = assessment.Status != RunStatus.Incomplete && decision.KeepsAllCells;
+        var map = assessment.Status == RunStatus.Incomplete
+            ? null
+            : await decisions!.DrawMapAsync(campaign, decision.GetState(evidence), outcome.Hash, cases, stop);
         return outcome with
         {
             Assessment = assessment,
-            Map = hasMap ? await decisions!.DrawMapAsync(campaign, decision.GetState(evidence), cases, stop) : null,
+            Map = map,
             Evidence = DecisionFormat.Write(evidence, outcome.Hash),
         };
     }

@@ -55,17 +55,27 @@ internal sealed class DecisionService(
         CampaignRecord campaign, SweepDecision decision, ICaseQueue cases, CancellationToken stop)
     {
         ICaseRunner runner = await CreateRunnerAsync(campaign, cases, stop);
+        var reader = new ShardReader(store, campaign);
+        (long Number, CellResult?[] Results) shard = (-1, []);
+        CellResult ReadSwept(long cell)
+        {
+            var number = cell / Shard.Capacity;
+            shard = shard.Number == number ? shard : (number, reader.ReadResultsAsync(number).GetAwaiter().GetResult());
+            return shard.Results[ShardRecord.GetIndex(cell)]
+                ?? throw new StoreException($"the result of configuration {cell} was lost after the audit");
+        }
+
         DecisionEvidence Gather()
         {
             using var stored = localRun is null ? null : new StoredCaseRunner(localRun, runner);
-            return decision.GatherEvidence(stored ?? runner, forReport: true, stop);
+            return decision.GatherEvidence(stored ?? runner, ReadSwept, forReport: true, stop);
         }
 
         return await RunOnOwnThreadAsync(Gather, stop);
     }
 
     public async Task<byte[]?> DrawMapAsync(
-        CampaignRecord campaign, DecisionState state, ICaseQueue cases, CancellationToken stop)
+        CampaignRecord campaign, DecisionState state, string resultHash, ICaseQueue cases, CancellationToken stop)
     {
         var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
         if (!await plans.WantsMapAsync(campaign) || !StressMapper.IsDefaultFor(plan.Campaign))
@@ -77,7 +87,7 @@ internal sealed class DecisionService(
         try
         {
             var map = await RunOnOwnThreadAsync(() => StressMapper.Compute(state, runner), stop);
-            return StoredMap.Write(map, CellResult.Hash(state.SweepResults));
+            return StoredMap.Write(map, resultHash);
         }
         catch (Exception e) when (e is not (OperationCanceledException or StoreException))
         {

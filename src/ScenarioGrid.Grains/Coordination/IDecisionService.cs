@@ -31,7 +31,8 @@ internal interface IDecisionService
         CampaignRecord campaign, SweepDecision decision, ICaseQueue cases, CancellationToken stop);
 
     /// <summary>Returns the serialised stress map of a decision, or null if none is wanted or it has failed.</summary>
-    Task<byte[]?> DrawMapAsync(CampaignRecord campaign, DecisionState state, ICaseQueue cases, CancellationToken stop);
+    Task<byte[]?> DrawMapAsync(
+        CampaignRecord campaign, DecisionState state, string resultHash, ICaseQueue cases, CancellationToken stop);
 }
 
 /// <summary>The queue of a campaign's cases. Any thread may use it.</summary>

@@ -14,10 +14,10 @@ namespace ScenarioGrid.Grains.Hosting;
 public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValueCache? pathValues = null) : ICellSource
 {
     public async Task RunAsync(
-        ScenarioPlan plan, IReadOnlyList<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
+        ScenarioPlan plan, IEnumerable<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop)
     {
-        if (known.Count == plan.Cells.Count && StoredDecision.Exists(folder, folder.ResultHash))
+        if (folder.Count == plan.Cells.Count && StoredDecision.Exists(folder, folder.ResultHash))
         {
             return;
         }
@@ -35,10 +35,7 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
             await client.FollowAsync(campaign, results, status =>
             {
                 latest = status;
-                progress(new RunProgress(status.Cells, status.Done, status.Failed, status.PathTicks)
-                {
-                    PartialCells = status.Tasks?.PartialCells ?? 0,
-                });
+                progress(status.ToProgress());
                 return Task.CompletedTask;
             }, stop);
         }

@@ -34,13 +34,13 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// </summary>
     /// <param name="campaign">The campaign's id.</param>
     /// <param name="cells">Number of cells in the campaign.</param>
-    /// <param name="known">The results of the earlier run.</param>
-    public async Task RestoreAsync(string campaign, long cells, IReadOnlyList<CellResult> known)
+    /// <param name="known">The results of the earlier run, in cell order.</param>
+    public async Task RestoreAsync(string campaign, long cells, IEnumerable<CellResult> known)
     {
         var store = _host.Services.GetRequiredService<IJobStore>();
-        foreach (var shard in known.GroupBy(r => (int)(r.Cell / Shard.Capacity)))
+        foreach (var (number, shard) in GroupByShard(known))
         {
-            var record = new ShardRecord(Shard.CountCells(shard.Key, cells));
+            var record = new ShardRecord(Shard.CountCells(number, cells));
             foreach (var result in shard)
             {
                 var index = ShardRecord.GetIndex(result.Cell);
@@ -50,11 +50,11 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             var results = PackedResults.Pack([.. shard.Select(result => result.ToBytes())]);
             StoreEffect[] effects =
             [
-                new StoreEffect.Append(StoreKeys.Results(campaign, shard.Key), results),
+                new StoreEffect.Append(StoreKeys.Results(campaign, number), results),
                 new StoreEffect.Add(StoreKeys.Counters(campaign), CounterNames.Done, record.Done.Count),
                 new StoreEffect.Add(StoreKeys.Counters(campaign), CounterNames.Failed, record.Failed.Count),
             ];
-            await store.ApplyAsync(new StoreChange(StoreKeys.Shard(campaign, shard.Key), 0, record.ToBytes(), effects));
+            await store.ApplyAsync(new StoreChange(StoreKeys.Shard(campaign, number), 0, record.ToBytes(), effects));
         }
     }
 
@@ -85,6 +85,11 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             builder.Services.AddSingleton(run);
         }
 
+        // A sweep whose packed results exceed the memory is then refused, instead of ending without any.
+        builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System)
+        {
+            MemoryLimit = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes,
+        });
         var host = builder.Build();
         await host.StartAsync();
         return new EmbeddedGrid(host);
@@ -109,6 +114,23 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     {
         await _host.StopAsync();
         _host.Dispose();
+    }
+
+    /// <summary>Groups ordered results, with only one shard of them in memory at a time.</summary>
+    private static IEnumerable<(int Number, List<CellResult> Results)> GroupByShard(IEnumerable<CellResult> ordered)
+    {
+        using var results = ordered.GetEnumerator();
+        for (var hasMore = results.MoveNext(); hasMore;)
+        {
+            var number = (int)(results.Current.Cell / Shard.Capacity);
+            var shard = new List<CellResult>();
+            for (; hasMore && results.Current.Cell / Shard.Capacity == number; hasMore = results.MoveNext())
+            {
+                shard.Add(results.Current);
+            }
+
+            yield return (number, shard);
+        }
     }
 
     private static void RefuseConnections(SiloConnectionOptions options) =>

@@ -1,4 +1,3 @@
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 

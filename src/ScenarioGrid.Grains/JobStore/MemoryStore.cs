@@ -15,6 +15,12 @@ public sealed class MemoryStore(TimeProvider time) : IJobStore
     private readonly Dictionary<string, object> _values = new(StringComparer.Ordinal);
     private string? _epoch;
 
+    /// <summary>The memory that campaigns may reserve at their admission, in bytes, or 0 for no limit.</summary>
+    public long MemoryLimit { get; init; }
+
+    /// <inheritdoc/>
+    public Task<StoreMemory> GetMemoryUsageAsync() => Task.FromResult(new StoreMemory(Used: 0, MemoryLimit));
+
     /// <inheritdoc/>
     public Task<StoreRecord[]> ReadAsync(params string[] keys)
     {

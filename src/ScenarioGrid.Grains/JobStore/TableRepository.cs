@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 

@@ -17,8 +17,6 @@ internal sealed class CampaignRuns(
     ICampaignService service, MonitorCampaigns campaigns, MonitorArchive archive, ComponentCatalog catalog,
     AdmissionLimits limits, CampaignRepository stored, DecisionMemoryBudget memory, RequestQueue queue) : IMonitorRuns
 {
-    private const long MaxResultBytes = 256L << 20;
-
     /// <summary>A sweep waits while those of the owner's monitors use this part of the quota, so that evaluations fit.
     /// </summary>
     private const double MaxSweepShare = 0.25;
@@ -64,25 +62,13 @@ internal sealed class CampaignRuns(
     private static async Task<RunProgress> ReadResultsAsync(
         RemoteCluster cluster, CampaignStatus status, PlannedRun run)
     {
-        var tooLarge = new RunProgress.Failed("the results are too large to analyse on a silo; fetch the run");
-        if (status.Cells > SweepDecision.MaxRankedCells)
-        {
-            return tooLarge;
-        }
-
-        using var folder = await RemoteRun.FetchIntoMemoryAsync(
-            cluster, status, earlier: null, MaxResultBytes, CancellationToken.None);
-        if (folder.IsLarge)
-        {
-            return tooLarge;
-        }
-
+        using var folder = await RemoteRun.FetchIntoMemoryAsync(cluster, status, null, CancellationToken.None);
         if (StoredDecision.Read(folder, status.ResultHash!) is not { } evidence)
         {
             return new RunProgress.Failed("the evidence for the verdict of the run is missing or damaged");
         }
 
-        var decision = SweepDecision.Create(folder.Campaign, folder.Read());
+        var decision = folder.Digest.Decision;
         var state = decision.GetState(evidence);
         var assessment = decision.Assess(evidence, isFinished: true, status.DisputedCells);
         return run.IsSweep

@@ -1,4 +1,3 @@
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Client.Security;

@@ -4,10 +4,10 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Grains.Monitors;
 
@@ -57,7 +57,7 @@ internal static class RunSummaries
     {
         var unnamed = new Provenance("", "", "", "", "");
         var outcome = new RunOutcome(state.Campaign, state.Grid, state.Results, state.Frontier, assessment, unnamed);
-        return RunSummary.Create(new ReportData(outcome with { Evidence = state.Evidence }));
+        return new ReportData(outcome with { Evidence = state.Evidence }).Summarise();
     }
 
     private static IEnumerable<string> ListOpen(RunSummary summary) => summary.Findings

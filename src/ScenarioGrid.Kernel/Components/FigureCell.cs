@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Kernel.Components;
 
-/// <summary>The place of an exact figure in a table of the memo that has one row per subject.</summary>
+/// <summary>The place of an exact figure in a table of the report that has one row per subject.</summary>
 /// <param name="Subjects">The heading of the first column, such as "Asset".</param>
 /// <param name="Row">The subject, such as "BTC".</param>
 /// <param name="Column">The heading of the figure's column, such as "Weight".</param>

@@ -14,13 +14,13 @@ public sealed class BacktestText(BacktestResult result)
     private const int MinEventsForDominance = 3;
 
     /// <summary>One row per event.</summary>
-    public MemoTable Events => new(
+    public TextTable Events => new(
         $"Debt of {result.Lender} that was liquidated in each event, in USD",
         ["Event", "Debt", "Passive", "Predicted", "5 %", "95 %", "Actual", "In range", "CRPS"],
         [.. result.Events.Select(FormatEvent)]);
 
     /// <summary>One row per kind of forecast.</summary>
-    public MemoTable Scores
+    public TextTable Scores
     {
         get
         {
@@ -50,7 +50,7 @@ public sealed class BacktestText(BacktestResult result)
             [
                 FormattableString.Invariant($"The actual amount was within the 5-95 % range in {scores.Coverage} of ")
                     + $"{Prose.Count(result.Events.Count, "event")}.{ties}",
-                $"In total, {FormatAmount(scores.Predicted)} USD were predicted and {FormatAmount(result.Actual)} USD "
+                $"In total, ${FormatAmount(scores.Predicted)} were predicted and ${FormatAmount(result.Actual)} "
                     + "were liquidated." + DescribeDominantEvent(),
                 DescribeSkill(),
                 "Scoring liquidated debt does not validate bad debt, auction results or price impact.",
@@ -99,8 +99,8 @@ public sealed class BacktestText(BacktestResult result)
         }
 
         return $" Most of that was in {largest.Event.Name}. In the other events, "
-            + $"{FormatAmount(result.Scores.Predicted - largest.Forecast.Mean)} USD were predicted and "
-            + $"{FormatAmount(result.Actual - largest.Actual)} USD were liquidated.";
+            + $"${FormatAmount(result.Scores.Predicted - largest.Forecast.Mean)} were predicted and "
+            + $"${FormatAmount(result.Actual - largest.Actual)} were liquidated.";
     }
 
     private static string[] FormatEvent(EventScore score)

@@ -10,7 +10,7 @@ namespace ScenarioGrid.Reporting.Backtesting;
 public sealed class BadDebtText(IReadOnlyList<BadDebtScore> scores)
 {
     /// <summary>The books, the bad debt of each event, and the hits of each kind of forecast.</summary>
-    public IReadOnlyList<MemoTable> Tables => [Books, Events, Hits];
+    public IReadOnlyList<TextTable> Tables => [Books, Events, Hits];
 
     /// <summary>Sentences that define the scores, and state what was not applied.</summary>
     public IReadOnlyList<string> Notes =>
@@ -26,16 +26,16 @@ public sealed class BadDebtText(IReadOnlyList<BadDebtScore> scores)
         "A replay is given the recorded prices. It does not show that a loss would have been foreseen.",
     ];
 
-    private MemoTable Books => new(
+    private TextTable Books => new(
         "Debt and liquidations in the events with recorded bad debt, in USD",
         ["Event", "Debt", "Largest debt / depth", "Liquidated, model", "Liquidated, actual"],
         [.. scores.Select(FormatBook)]);
 
-    private MemoTable Events => new(
+    private TextTable Events => new(
         "Bad debt in each event, in USD. A miss or a false alarm is marked with *",
         ["Event", "Outcome", "Actual", "Final", "Peak", "Shortfall"], [.. scores.Select(FormatEvent)]);
 
-    private MemoTable Hits => new(
+    private TextTable Hits => new(
         "Scores of bad debt, over the events to which each forecast applies",
         ["Forecast", "Losses hit", "False alarms"],
         [

@@ -26,13 +26,13 @@ public sealed class BehaviourText(BehaviourFit fit)
     }
 
     /// <summary>One row per event, in dollars.</summary>
-    public MemoTable Events => new(
+    public TextTable Events => new(
         "Debt at risk and the borrowers' response, in USD",
         ["Event", "Accounts at risk", "Debt at risk", "Liquidated", "Sold", "Paid in"],
         [.. fit.Events.Select(FormatEvent)]);
 
     /// <summary>One row per fitted parameter.</summary>
-    public MemoTable Parameters => new(
+    public TextTable Parameters => new(
         "Fitted parameters, with standard errors that treat each event as a cluster",
         ["Parameter", "Estimate", "Standard error", "95 % interval", "Events"],
         [.. Fitted.Select(parameter => FormatParameter(parameter.Name, parameter.Estimate))]);

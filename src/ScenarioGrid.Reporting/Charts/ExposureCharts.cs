@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Charts;
 

@@ -1,4 +1,5 @@
-using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Charts;
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Charts;
 
@@ -117,7 +118,9 @@ internal sealed class PlottedSweep
         [.. All.OrderBy(c => c.Cell * 0.6180339887498949 % 1).Take(MaxDrawn).Except(Compared), .. Compared];
 
     public string DescribeSample(int count) =>
-        count < All.Count ? $"{count:N0} of {All.Count:N0} configurations" : $"{count:N0} configurations";
+        Summary.Counts.Done - Summary.Counts.Errors is var all && count < all
+            ? $"{count:N0} of {all:N0} configurations"
+            : $"{count:N0} configurations";
 
     /// <summary>Returns true if the reported configuration changes other parameters, but not this one.</summary>
     public bool IsUnchanged(int? axis) => axis is { } index && Summary.Today is { } today

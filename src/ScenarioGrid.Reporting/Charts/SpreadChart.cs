@@ -1,7 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Charts;
 

@@ -25,7 +25,7 @@ public sealed class CsvReport : ReportFormat
         var rows = new CellRows(data.Campaign, data.Outcome.Grid);
         var headings = rows.GetHeadings();
         writer.WriteLine(FormatRow([headings[0], .. GetAssessmentColumns(data), .. headings.Skip(1)]));
-        foreach (var result in data.Outcome.Results.OrderBy(r => r.Cell))
+        foreach (var result in data.Outcome.AllResults)
         {
             var values = rows.GetValues(result);
             writer.WriteLine(FormatRow([values[0], .. GetAssessment(data, result), .. values.Skip(1)]));
@@ -50,14 +50,14 @@ public sealed class CsvReport : ReportFormat
 
     private static object?[] GetAssessment(ReportData data, CellResult result)
     {
-        var cell = data.FindCell(result.Cell);
-        var verdict = data.GetVerdict(result);
+        var cell = data.Evaluate(result);
+        var verdict = cell is null ? CellVerdict.Error : data.GetVerdict(cell);
         var limits = cell?.Limits.Select(t => t.Verdict.ToString().ToLowerInvariant())
             ?? Enumerable.Repeat("", data.Campaign.Limits.Count);
         return
         [
             GetStatus(result),
-            data.IsOnFrontier(result.Cell) ? 1 : 0,
+            data.IsOnFrontier(result.Cell) is { } isOnFrontier ? Convert.ToInt32(isOnFrontier) : null,
             cell is null ? null : data.GetFrontierProbability(result.Cell),
             data.Campaign.GetCellName(result.Cell),
             .. limits,

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;

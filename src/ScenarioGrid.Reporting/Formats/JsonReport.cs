@@ -3,10 +3,9 @@ using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;
@@ -19,11 +18,11 @@ internal sealed class JsonReport : ReportFormat
 
     public override void Write(ReportData data, Stream to) =>
         JsonSerializer.Serialize(
-            to, RunSummary.Create(data) with { Evidence = ListEvidence(data) }, SummaryJson.Options);
+            to, data.Summarise() with { Evidence = ListEvidence(data) }, SummaryJson.Options);
 
     private static Dictionary<string, object?> ListEvidence(ReportData data) => new()
     {
-        ["title"] = new SummaryScreen(RunSummary.Create(data)).Title,
+        ["title"] = new SummaryScreen(data.Summarise()).Title,
         ["tailSampling"] = data.Outcome.Evidence.TailSampling,
         ["tickSeconds"] = data.Campaign.Grid.BaseTick,
         ["ticks"] = data.Campaign.Ticks,
@@ -40,7 +39,7 @@ internal sealed class JsonReport : ReportFormat
 
     private static IEnumerable<JsonObject> ConvertExposures(ReportData data)
     {
-        foreach (var cell in ProposalSummary.AppendToCells(new MemoContext(data, null)))
+        foreach (var cell in ProposalSummary.AppendToCells(data))
         {
             var node = ExposureJson.ConvertConfiguration(data.GetExposure(cell));
             node.Insert(0, "cell", cell.Index);

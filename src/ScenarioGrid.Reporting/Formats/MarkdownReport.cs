@@ -1,10 +1,9 @@
 using System.Text;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -18,7 +17,7 @@ internal sealed class MarkdownReport : ReportFormat
     {
         const string Opening = "These are model results for the scenario below, not a forecast. Each limit is shown in "
             + "its worst tested case: ✓ holds at 95% confidence, ✗ is breached, and ? is open.";
-        var summary = RunSummary.Create(data);
+        var summary = data.Summarise();
         var screen = new SummaryScreen(summary);
         var evidence = new EvidenceBlocks(data);
         List<string> paragraphs = [$"## {Escape(screen.Title)}", Escape(summary.Description), Opening];
@@ -35,7 +34,7 @@ internal sealed class MarkdownReport : ReportFormat
     private static string Format(LabelledRow[] rows) => string.Join('\n', rows.Where(row => row.Items.Count > 0)
         .Select(row => $"- **{Escape(row.Label)}:** {string.Join(" · ", row.Items.Select(Format))}"));
 
-    private static IEnumerable<string> Format(MemoBlock block)
+    private static IEnumerable<string> Format(TextBlock block)
     {
         yield return $"### {Escape(block.Title)}";
         foreach (var table in block.Tables)
@@ -49,17 +48,17 @@ internal sealed class MarkdownReport : ReportFormat
         }
     }
 
-    private static string Format(MemoValue value) =>
+    private static string Format(TextValue value) =>
         value.Verdict == Verdict.Fail ? $"**{Escape(value.Text)}**" : Escape(value.Text);
 
-    private static string Format(MemoNote note)
+    private static string Format(TextNote note)
     {
         // A command on one line cannot end its fence, because the line does not start with a backtick.
         var command = note.Command is null ? "" : $"\n  ```sh\n  {note.Command.ReplaceLineEndings(" ")}\n  ```";
         return $"- **{note.Label}:** {Escape(note.Text)}{command}";
     }
 
-    private static string Format(MemoTable table)
+    private static string Format(TextTable table)
     {
         var headings = table.Columns.Select(column => Escape(column.Heading));
         var alignments = table.Columns.Select(column => column.IsNumeric ? "--:" : "---");

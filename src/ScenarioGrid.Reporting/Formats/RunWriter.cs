@@ -29,7 +29,9 @@ public static class RunWriter
 
         var data = new ReportData(outcome);
         AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));
-        foreach (var format in ReportFormats.All.Values)
+
+        // The table of all cells of a large sweep takes gigabytes, so it is written only on request.
+        foreach (var format in ReportFormats.All.Values.Where(format => format is not CsvReport || !data.IsShortlist))
         {
             AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
         }
@@ -80,13 +82,14 @@ public static class RunWriter
     /// <summary>Writes a short summary for scripts: the cell counts, the result hash and the errors.</summary>
     private static void WriteChecks(Stream to, RunOutcome outcome)
     {
+        var counts = outcome.Assessment.Counts;
         using var json = new Utf8JsonWriter(to, new JsonWriterOptions { Indented = true, NewLine = "\n" });
         json.WriteStartObject();
         json.WriteNumber("schemaVersion", 1);
-        json.WriteNumber("cells", outcome.Grid.Count);
-        json.WriteNumber("done", outcome.Results.Count(r => r.Error is null));
-        json.WriteNumber("failed", outcome.Results.Count(r => r.Error is not null));
-        json.WriteBoolean("complete", outcome.Results.Count == outcome.Grid.Count);
+        json.WriteNumber("cells", counts.Total);
+        json.WriteNumber("done", counts.Done - counts.Errors);
+        json.WriteNumber("failed", counts.Errors);
+        json.WriteBoolean("complete", counts.Done == counts.Total);
         json.WriteString("resultHash", outcome.Provenance.ResultHash);
         json.WriteStartArray("failures");
         foreach (var failed in outcome.Frontier.Failed.Take(MaxFailuresListed))

@@ -42,7 +42,7 @@ internal static class BookFigures
         var display = DisplayUnit.Choose(unit, [current ?? 0, proposed ?? 0]);
         string FormatOne(double? value) =>
             unit == Usd.Info && display.Factor > 1 && value / display.Factor is >= MinMultiple and < 1 and var multiple
-                ? QuantityFormat.Number(QuantityFormat.Rounded(multiple, 2)) + display.Name
+                ? Figures.WithDollarSign(QuantityFormat.Number(QuantityFormat.Rounded(multiple, 2)) + display.Name)
                 : Format(value, unit);
 
         var looksEqual = FormatOne(current) == FormatOne(proposed) && !IsAssetUnit(unit);

@@ -81,7 +81,7 @@ public static partial class Figures
             $"{Format(value / DaysPerYear, Number.Info)} /d",
         _ when parameter.Unit == PerYear.Info && Math.Max(value, other) >= 2 => $"{Format(value, Number.Info)} /yr",
         _ when parameter.Unit.Symbol == "s" || IsShare(parameter.Unit) => Format(value, parameter.Unit),
-        _ => QuantityFormat.Input(value, parameter.Unit),
+        _ => WithDollarSign(QuantityFormat.Input(value, parameter.Unit)),
     };
 
     /// <summary>Formats a value that is null if it is unknown, and infinite if nothing bounds it.</summary>
@@ -93,8 +93,10 @@ public static partial class Figures
     };
 
     /// <summary>Shortens formatted figures for the first screen, as in "$12M" and "5%".</summary>
-    public static string Compact(string text) =>
-        DollarAmount().Replace(text, "$$$1").Replace(" %", "%", StringComparison.Ordinal);
+    public static string Compact(string text) => WithDollarSign(text).Replace(" %", "%", StringComparison.Ordinal);
+
+    /// <summary>Converts amounts from the notation of campaign files, "12M USD", to that of reports, "$12M".</summary>
+    public static string WithDollarSign(string text) => DollarAmount().Replace(text, "$$$1");
 
     /// <summary>Formats an amount of money.</summary>
     public static string FormatDollars(double value) => Format(value, Usd.Info);
@@ -166,7 +168,7 @@ public static partial class Figures
         };
     }
 
-    /// <summary>Joins two figures, as in "55.2M → 12.9M USD". A unit that both share is written once.</summary>
+    /// <summary>Joins two figures, as in "55.2 → 12.9 %". A unit that both share is written once.</summary>
     public static string Join(string first, string separator, string second)
     {
         var unitStart = first.LastIndexOf(' ');
@@ -193,7 +195,7 @@ public static partial class Figures
 
         if (unit == Usd.Info && value is > 0 and < Cent && !limits.Any(limit => limit is >= 0 and < Cent))
         {
-            return "< 0.01 USD";
+            return "< $0.01";
         }
 
         double[] bounds = IsNearPar(value, unit) && !Axis.IsSame(value, 1) ? [.. limits, 1] : limits;
@@ -239,7 +241,8 @@ public static partial class Figures
         var display = ChooseUnit(RoundNumber(value, digits, rounding), unit);
         var number = RoundNumber(value / display.Factor, digits, rounding);
         var hasMagnitude = display.Factor >= 1e3 && unit.Symbol != "s";
-        return ($"{FormatNumber(number)}{(hasMagnitude ? "" : " ")}{display.Name}".TrimEnd(), number * display.Factor);
+        var figure = $"{FormatNumber(number)}{(hasMagnitude ? "" : " ")}{display.Name}".TrimEnd();
+        return (WithDollarSign(figure), number * display.Factor);
     }
 
     internal static double RoundNumber(double value, int digits, Rounding rounding)
@@ -272,7 +275,7 @@ public static partial class Figures
         _ => number.ToString("0.################e0", CultureInfo.InvariantCulture),
     };
 
-    [GeneratedRegex(@"(?<![\w.,])(\d[\d.,]*[kMBT]?) USD\b")]
+    [GeneratedRegex(@"(?<![\w.,])(\d[\d.,]*(?:e-?\d+)?[kMBT]?) USD\b")]
     private static partial Regex DollarAmount();
 
     internal enum Rounding

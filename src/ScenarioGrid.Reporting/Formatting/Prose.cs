@@ -5,6 +5,9 @@ namespace ScenarioGrid.Reporting.Formatting;
 /// <summary>Helpers for assembling English sentences.</summary>
 public static class Prose
 {
+    /// <summary>The length to which a name from the campaign file is shortened within a sentence.</summary>
+    private const int MaxNameWords = 7;
+
     /// <summary>The largest count of a unit of time that is preferred to a fraction of a larger unit.</summary>
     private const int MaxTimeCount = 200;
 
@@ -30,7 +33,7 @@ public static class Prose
         name.Split(' ', 2) is ["a" or "an" or "the", var rest] ? rest : name;
 
     /// <summary>Shortens a text to its first words, followed by an ellipsis.</summary>
-    public static string Shorten(string text, int maxWords) =>
+    public static string Shorten(string text, int maxWords = MaxNameWords) =>
         GetWords(text) is var words && words.Length > maxWords ? string.Join(' ', words[..maxWords]) + "\u2026" : text;
 
     /// <summary>Splits a text at any white space.</summary>

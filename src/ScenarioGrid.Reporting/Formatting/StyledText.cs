@@ -29,7 +29,7 @@ public sealed partial class StyledText
     public static StyledText Concat(IEnumerable<StyledText> texts) => new([.. texts.SelectMany(t => t._segments)]);
 
     /// <summary>Returns the text of a value in the colour of its verdict.</summary>
-    public static StyledText From(MemoValue value) => value.Verdict switch
+    public static StyledText From(TextValue value) => value.Verdict switch
     {
         null => value.Text,
         Verdict.Pass => Green(value.Text),

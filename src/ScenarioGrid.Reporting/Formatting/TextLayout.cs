@@ -25,7 +25,7 @@ public sealed partial class TextLayout(int width)
 
     /// <summary>Lays out the headings and the rows of a table.</summary>
     /// <remarks>If the table has key columns, the columns that do not fit continue below an empty line.</remarks>
-    public IEnumerable<StyledText> LayOutTable(MemoTable table)
+    public IEnumerable<StyledText> LayOutTable(TextTable table)
     {
         var headings = table.Columns.Select(column => StyledText.Faint(ToSingleLine(column.Heading)));
         var values = table.Rows.Select(row =>
@@ -43,7 +43,7 @@ public sealed partial class TextLayout(int width)
 
     private static int GetTotal(IEnumerable<int> widths) => widths.Sum(column => column + ColumnGap) - ColumnGap;
 
-    private Column Measure(MemoTable table, int index)
+    private Column Measure(TextTable table, int index)
     {
         var definition = table.Columns[index];
         var texts = table.Rows.Select(row => row.Values[index].Text).DefaultIfEmpty("");
@@ -162,7 +162,7 @@ public sealed partial class TextLayout(int width)
     private static partial Regex BreakPoint();
 
     /// <summary>A measured column. Its minimum width keeps figures on one line and words whole.</summary>
-    private sealed record Column(MemoColumn Definition, int Index, int ValueWidth, int MinWidth)
+    private sealed record Column(TextColumn Definition, int Index, int ValueWidth, int MinWidth)
     {
         public int Width { get; set; } = Math.Max(ValueWidth, Definition.Heading.Length);
     }

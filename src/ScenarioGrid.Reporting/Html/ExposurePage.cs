@@ -4,8 +4,7 @@ using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Sections;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Html;
 
@@ -51,7 +50,7 @@ public sealed class ExposurePage : HtmlDocument
     private static ReportSection CreateReserves(PositionBook book) =>
         new("reserves", "Reserves") { Tables = ReserveTables.Create(book) };
 
-    private static List<ReportSection> CreateSections(IReadOnlyList<string> sentences, IEnumerable<MemoBlock> blocks)
+    private static List<ReportSection> CreateSections(IReadOnlyList<string> sentences, IEnumerable<TextBlock> blocks)
     {
         var sections = blocks.Select(block => new ReportSection(block.Id, block.Title)
         {
@@ -70,7 +69,7 @@ public sealed class ExposurePage : HtmlDocument
             Note = ExposureText.Assumptions,
         };
         List<ReportSection> sections = [summary, CreateReserves(exposure.Book)];
-        void Add(string id, string title, Chart? chart, params MemoTable[] tables) =>
+        void Add(string id, string title, Chart? chart, params TextTable[] tables) =>
             sections.Add(new ReportSection(id, title) { Charts = chart is null ? [] : [chart], Tables = tables });
 
         Add("moves", "Price moves", ExposureCharts.CreatePriceMoves(exposure), text.PriceMoves, text.Shortfalls);

@@ -1,9 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html.Sections;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html;
@@ -23,7 +22,7 @@ internal sealed class HtmlReport : ReportFormat
         CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
         try
         {
-            var summary = RunSummary.Create(data);
+            var summary = data.Summarise();
             var screen = new SummaryScreen(summary);
             var sweep = summary.Reported is { } reported ? new PlottedSweep(summary, reported.Configuration) : null;
             var document = new RunDocument

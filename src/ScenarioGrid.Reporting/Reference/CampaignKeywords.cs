@@ -57,7 +57,7 @@ internal static class CampaignKeywords
         new("objectives", "Statistics to minimise, maximise or report. The first decides, or the total of the costs. "
             + "Others count only if they have a worth.", "loss: minimise vaults.badDebt.es99"),
         new("limits", "Risk limits that a configuration must meet to pass.", "- vaults.badDebt.p99 < 8M USD"),
-        new("store", "The measures to store besides those that the verdict and the memo need. By default, all are "
+        new("store", "The measures to store besides those that the verdict and the report need. By default, all are "
             + "stored.", "store: [pool-*.volume]"),
     ];
 }

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Reference;
 
@@ -378,7 +379,7 @@ internal static class KindPages
         _ => CellValues.Quantity(value, parameter.Unit!),
     };
 
-    /// <summary>Formats a default. Frequent events and flows of money get the units that memos use for them.</summary>
+    /// <summary>Formats a default. Frequent events and flows of money get the periods that reports use.</summary>
     public static FormattedValue FormatDefault(ParameterInfo parameter)
     {
         var value = parameter.Default;
@@ -386,9 +387,14 @@ internal static class KindPages
 
         // A flow that is an integer per second was stated in that unit, and keeps it.
         var isFractionalFlow = parameter.Unit?.Symbol == "USD/s" && !double.IsInteger(value);
-        return value is not Quantity.None && (isFrequent || isFractionalFlow)
-            ? new FormattedValue(value, Figures.FormatInput(parameter, value))
-            : Value(parameter, value);
+        if (value is Quantity.None || !(isFrequent || isFractionalFlow))
+        {
+            return Value(parameter, value);
+        }
+
+        // A default is copied into campaign files, so it has their notation for dollars.
+        var text = Figures.FormatInput(parameter, value);
+        return new FormattedValue(value, text is ['$', .. var amount, '/', 'd'] ? $"{amount} USD/d" : text);
     }
 
     private static FormattedValue Text(string text) => new(text, text);

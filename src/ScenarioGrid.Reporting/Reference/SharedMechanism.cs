@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Reference;
 

@@ -83,7 +83,7 @@ public static class ConfigurationText
     public static string FormatValue(Axis axis, double value) => axis.Unit switch
     {
         null when axis.Field.Split('.') is ["assets" or "modes", _, ..] => BookFigures.FormatTerm(value, null),
-        { } unit when double.IsFinite(value) => FormatQuantity(axis, unit, value),
+        { } unit when double.IsFinite(value) => Figures.WithDollarSign(FormatQuantity(axis, unit, value)),
         _ => axis.FormatValue(value),
     };
 
@@ -98,8 +98,7 @@ public static class ConfigurationText
         {
             { Symbol: "s" } => Prose.Duration(value),
             _ when BookFigures.IsAssetUnit(unit) || needsDigits => BookFigures.FormatTerm(value, unit),
-            { Symbol: "USD/s" } when axis.ListedLevels is null => Figures.FormatExact(value, unit),
-            { Symbol: "USD/s" } when !axis.ListedLevels!.Contains(value) => Figures.FormatPrecise(value, unit),
+            { Symbol: "USD/s" } when axis.ListedLevels?.Contains(value) != true => Figures.FormatPrecise(value, unit),
             _ when isMixed && rate.Suffix is not null => QuantityFormat.Text(value, unit, rate),
             _ when isMixed && unit == Fraction.Info => Figures.FormatExact(value, unit),
             _ => axis.FormatValue(value),

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
@@ -38,6 +39,23 @@ public sealed class ReportData : ResultLookup
 
     public RunOutcome Outcome { get; }
 
+    /// <summary>The path of the run folder for use in commands, or null for commands that run in it.</summary>
+    public string? RunFolder { get; init; }
+
+    internal IReadOnlyList<Metric> Objectives => field ??= Metric.FromObjectives(Campaign);
+
+    internal IReadOnlyList<Metric> Limits => field ??= Metric.FromLimits(Campaign);
+
+    /// <summary>The current configuration, or null if the campaign names none or it has no result.</summary>
+    internal EvaluatedCell? Current => Campaign.Current is { } current ? FindCell(current) : null;
+
+    /// <summary>The current and then the reported configuration, each once. It is empty without any result.</summary>
+    internal IReadOnlyList<EvaluatedCell> MainCells =>
+        [.. new[] { Current, Reported }.OfType<EvaluatedCell>().DistinctBy(cell => cell.Index)];
+
+    /// <summary>True if the run recommends adopting <see cref="Reported"/>.</summary>
+    internal bool RecommendsChange => Assessment.Action == RecommendedAction.Change;
+
     /// <summary>The description of the campaign, followed by one sentence for each of its adjustments.</summary>
     public string Description => Campaign.Adjustments.Aggregate(
         Campaign.Description, (text, adjustment) => $"{text.Trim()} Adjustment: {adjustment.Text}.".TrimStart());
@@ -53,14 +71,6 @@ public sealed class ReportData : ResultLookup
     public IReadOnlyList<Axis> Axes => Outcome.Grid.Axes;
 
     public IReadOnlyList<EvaluatedCell> Cells => Frontier.Cells;
-
-    /// <summary>The recommended action. An unreliable run and a proposal that does not pass have none.</summary>
-    internal RecommendedAction Action => Assessment switch
-    {
-        { Status: RunStatus.Incomplete or RunStatus.Disputed } => RecommendedAction.None,
-        { JudgesProposal: true, Status: not RunStatus.Pass } => RecommendedAction.None,
-        _ => Recommendation?.Action ?? RecommendedAction.None,
-    };
 
     /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
     public EvaluatedCell? Reported { get; }
@@ -85,7 +95,7 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>Returns the verdict for a result, which may be an error.</summary>
     internal CellVerdict GetVerdict(CellResult result) =>
-        FindCell(result.Cell) is { } cell ? GetVerdict(cell) : CellVerdict.Error;
+        Evaluate(result) is { } cell ? GetVerdict(cell) : CellVerdict.Error;
 
     /// <summary>Returns the words for the verdict of a configuration.</summary>
     internal VerdictWords GetWords(EvaluatedCell cell) => VerdictWords.FromReason(GetVerdict(cell).Reason);
@@ -119,12 +129,24 @@ public sealed class ReportData : ResultLookup
     /// <summary>The number of cells that racing has stopped.</summary>
     public int StoppedCount => Cells.Count(cell => cell.IsStopped);
 
-    /// <summary>Returns true if a cell is on the frontier.</summary>
-    public bool IsOnFrontier(long cell) => _rowByCell.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
+    /// <summary>True if the report shows only the most promising cells of a large sweep.</summary>
+    public bool IsShortlist => Assessment.Counts.Omitted > 0;
+
+    /// <summary>Returns whether a cell is on the frontier, or null for a shortlist, which has none.</summary>
+    public bool? IsOnFrontier(long cell) =>
+        IsShortlist ? null : _rowByCell.TryGetValue(cell, out var row) && Frontier.IsOnFrontier[row];
 
     /// <summary>Returns the probability that a cell is on the frontier, given the sampling error.</summary>
-    public double GetFrontierProbability(long cell) =>
-        _rowByCell.TryGetValue(cell, out var row) ? Frontier.MembershipProbability[row] : 0;
+    public double? GetFrontierProbability(long cell)
+    {
+        var probability = _rowByCell.TryGetValue(cell, out var row) ? Frontier.MembershipProbability[row] : 0;
+        return IsShortlist ? null : probability;
+    }
+
+    /// <summary>Compares any result of the run with the limits. Returns null for an error.</summary>
+    public EvaluatedCell? Evaluate(CellResult result) => result.Error is null
+        ? FindCell(result.Cell) ?? Frontier.EvaluateCell(Campaign, Outcome.Grid, result)
+        : null;
 
     /// <summary>Returns the cell with a given number, or null if it has no valid result.</summary>
     public EvaluatedCell? FindCell(long number) => _rowByCell.TryGetValue(number, out var row) ? Cells[row] : null;
@@ -163,7 +185,8 @@ public sealed class ReportData : ResultLookup
             null => "measured",
             var choice when choice.Cell.Index == cell => ChoiceName,
             _ when FindCell(cell) is { IsStopped: true } => "stopped early",
-            _ => IsOnFrontier(cell) ? "frontier" : "dominated",
+            _ when IsOnFrontier(cell) is { } isOnFrontier => isOnFrontier ? "frontier" : "dominated",
+            _ => "measured",
         };
         var name = Campaign.GetCellName(cell);
         return (standing, name) switch
@@ -217,4 +240,75 @@ public sealed class ReportData : ResultLookup
         estimate.HasData && estimate.Paths < result.Paths
         ? FormattableString.Invariant($"on {estimate.Paths} of {result.Paths} paths")
         : null;
+
+    /// <summary>Returns the findings with any of the given codes.</summary>
+    internal IReadOnlyList<Finding> GetFindings(params FindingCode[] codes) =>
+        [.. Assessment.Findings.Where(finding => codes.Contains(finding.Code))];
+
+    /// <summary>Returns the role of a configuration as a column heading, such as "Recommended".</summary>
+    internal string GetRole(EvaluatedCell cell) => FindRole(cell).ToString();
+
+    internal CellRole FindRole(EvaluatedCell cell) => cell switch
+    {
+        _ when cell.Index == Current?.Index => CellRole.Current,
+        _ when Outcome.Grid.Count == 1 => CellRole.Scenario,
+        _ when cell.Index == Campaign.Proposal => CellRole.Proposed,
+        _ when Assessment.IsUnreliable => CellRole.Leading,
+        _ when RecommendsChange => CellRole.Recommended,
+        _ when Recommendation is null => CellRole.Example,
+        _ => CellRole.Closest,
+    };
+
+    /// <summary>Names a configuration within a sentence, as in "the recommended configuration".</summary>
+    internal string Name(EvaluatedCell cell) => FindRole(cell) != CellRole.Scenario
+        ? $"the {GetRole(cell).ToLowerInvariant()} configuration"
+        : "the scenario";
+
+    /// <summary>Names a case within a sentence. Null is the base case.</summary>
+    internal string NameCase(string? stressCase) => stressCase is null
+        ? "the tested scenario"
+        : $"stress case \"{StressCaseText.GetPhrase(Campaign, stressCase)}\"";
+
+    /// <summary>Formats the value of a parameter.</summary>
+    internal string FormatSetting(int axis, double value) => ConfigurationText.FormatValue(Axes[axis], value);
+
+    /// <summary>Returns the indices of the parameters in which two configurations differ.</summary>
+    internal static IEnumerable<int> GetDifferences(EvaluatedCell cell, EvaluatedCell other) =>
+        Enumerable.Range(0, cell.Settings.Length).Where(axis => cell.Settings[axis] != other.Settings[axis]);
+
+    /// <summary>Returns a sentence for the price of each objective that has one, each after a space.</summary>
+    internal string DescribePrices() => string.Concat(Campaign.Objectives.Zip(Objectives, (spec, objective) =>
+        spec.WorthText is null ? "" : $" Price of \"{objective.Label}\": {spec.WorthText}."));
+
+    /// <summary>Returns the debt that a move to a configuration makes liquidatable, or null if none is known.</summary>
+    /// <remarks>The share refers to the protocols that the move affects.</remarks>
+    internal string? FormatChangeCost(EvaluatedCell cell)
+    {
+        var costs = Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index).ToList();
+        var liquidatable = costs.Sum(cost => cost.Liquidatable);
+        var affected = costs.Where(cost => cost.Liquidatable > 0).Sum(cost => cost.Total);
+        var share = liquidatable > 0 ? $" ({Figures.Format(liquidatable / affected, Fraction.Info)})" : "";
+        return costs.Count == 0 ? null : Figures.FormatDollars(liquidatable) + share;
+    }
+
+    /// <summary>Returns the command that runs the stored campaign again with further arguments.</summary>
+    internal string GetRunCommand(params IEnumerable<string> arguments)
+    {
+        var file = RunFolder is null ? "campaign.yaml" : Path.Combine(RunFolder, "campaign.yaml");
+        return ShellCommand.Format(["run", file.Replace(Path.DirectorySeparatorChar, '/'), .. arguments]);
+    }
+
+    /// <summary>Returns true if a configuration meets its limits, but the checks after the sweep left it out.</summary>
+    internal bool IsPartlyChecked(EvaluatedCell cell) => GetVerdict(cell).Reason == CellReason.NotChecked;
+
+    /// <summary>Returns the verdict of one limit or case, such as "pass", "fail" or "open (undecided)".</summary>
+    internal TextValue FormatVerdict(Verdict verdict) => VerdictWords.FromLimit(Assessment, verdict).ToTextValue();
+
+    /// <summary>Returns a number that is smaller for a worse verdict.</summary>
+    internal static int Rank(Verdict verdict) => verdict switch
+    {
+        Verdict.Fail => 0,
+        Verdict.Undecided => 1,
+        _ => 2,
+    };
 }

@@ -42,8 +42,8 @@ public sealed record RunListItem(
     /// <summary>True if the run has completed, but its stored evidence is missing or damaged.</summary>
     public bool HasLostEvidence { get; init; }
 
-    /// <summary>True if the run has results and is small enough for a report.</summary>
-    public bool HasReport => Done > 0 && Cells <= RunFolder.MaxCellsInMemory;
+    /// <summary>True if the run has results.</summary>
+    public bool HasReport => Done > 0;
 
     /// <summary>Reads a run folder. A folder that cannot be read gives an item in the state "broken".</summary>
     public static async Task<RunListItem> ReadAsync(string path, ComponentCatalog catalog, DateTime nowUtc)
@@ -65,7 +65,7 @@ public sealed record RunListItem(
 
             if (status is RunStatus.Pass or RunStatus.Conditional or RunStatus.Fail or RunStatus.NoLimits)
             {
-                verdict = AddRecommendation(verdict, path, manifest);
+                verdict = AddRecommendation(verdict, path);
             }
 
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
@@ -124,11 +124,6 @@ public sealed record RunListItem(
             return ("completed", manifest.Cells);
         }
 
-        if (isLocked && manifest.Cells > RunFolder.MaxCellsInMemory)
-        {
-            return ("running", manifest.Attempts[^1].CellsKnown);
-        }
-
         using var folder = await RunFolder.OpenAsync(path, catalog);
         var unlockedState = manifest.State == "running" ? "killed" : manifest.State;
         return (isLocked ? "running" : unlockedState, folder.Count);
@@ -144,13 +139,8 @@ public sealed record RunListItem(
     }
 
     /// <summary>Returns the status with the recommended settings, or the headline about a proposal.</summary>
-    private static string AddRecommendation(string status, string path, RunManifest manifest)
+    private static string AddRecommendation(string status, string path)
     {
-        if (manifest.Cells > RunFolder.MaxCellsInMemory)
-        {
-            return status;
-        }
-
         try
         {
             using var report = JsonDocument.Parse(BoundedFile.ReadToLength(Path.Combine(path, "report.json")));

@@ -22,8 +22,8 @@ internal sealed record VerdictWords(string Text, string? ShortText = null)
             ? FromReason(reason)
             : new VerdictWords(verdict.ToString().ToLowerInvariant()) { Style = verdict };
 
-    /// <summary>Returns the entry for a table of the memo, such as "pass" or "open (holds so far)".</summary>
-    public MemoValue ToMemoValue() => new(Style == Verdict.Undecided ? $"open ({Text})" : Text, Style);
+    /// <summary>Returns the entry for a table of the report, such as "pass" or "open (holds so far)".</summary>
+    public TextValue ToTextValue() => new(Style == Verdict.Undecided ? $"open ({Text})" : Text, Style);
 
     private static VerdictWords LookUp(CellReason reason) => reason switch
     {

@@ -6,13 +6,14 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Provides the campaigns of a cluster to the pages.</summary>
-/// <remarks>Results are fetched into memory and never written to disk, because a silo has little temporary space and
-/// all owners share it.</remarks>
+/// <remarks>Results are read into their shortlist and never written to disk, because a silo has little temporary
+/// space and all owners share it.</remarks>
 /// <param name="service">The campaign service of the cluster.</param>
 /// <param name="catalog">The kinds that campaigns may use.</param>
 /// <param name="address">The URL of the cluster.</param>
@@ -30,7 +31,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
     /// <summary>The tables that the editor requested last.</summary>
     private EditorTables? _editorTables;
 
-    /// <summary>The memory limit for the results and tables of all cached runs, in bytes.</summary>
+    /// <summary>The memory limit for the shortlists and tables of all cached runs, in bytes.</summary>
     /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
     public long MaxResultBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
 
@@ -56,7 +57,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         if (run is null || cached.Snapshot?.Version != snapshot.Version)
         {
             var cluster = new RemoteCluster(service, caller, address, catalog);
-            run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, run, MaxResultBytes, cancellationToken);
+            run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, run?.Campaign, cancellationToken);
         }
 
         AddToCache(snapshot, run);
@@ -101,7 +102,8 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         await service.GetClusterStatusAsync(caller);
 
     private static long EstimateBytes(RunFolder run) =>
-        run.ResultBytes + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
+        run.Digest.Decision.ShortlistBytes
+        + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
 
     private void AddToCache(RunSnapshot snapshot, RunFolder run)
     {

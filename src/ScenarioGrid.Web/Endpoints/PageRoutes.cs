@@ -6,7 +6,8 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
@@ -24,6 +25,9 @@ internal static class PageRoutes
     /// the other directives itself.
     /// </summary>
     private const string ReportPolicy = "frame-ancestors 'self'";
+
+    /// <summary>With more results, reading them would delay the page. Its report then has the same figures.</summary>
+    private const int MaxPreliminaryCells = 10_000;
 
     /// <summary>Maps all pages.</summary>
     /// <param name="app">The route builder.</param>
@@ -132,7 +136,7 @@ internal static class PageRoutes
             [.. folder.Campaign.FirstCells.Select(cell => PreliminaryText.Describe(folder, cell))];
 
         var status = new RunStatusView(run.Summary, cache.NowUtc);
-        var preliminary = status is { IsRunning: true, HasReport: true }
+        var preliminary = status is { IsRunning: true, HasReport: true, Done: <= MaxPreliminaryCells }
             ? await cache.GetOrComputeAsync(run, "preliminary", http.Caller(), Describe, http.RequestAborted)
             : [];
         var canCancel = http.Caller().Role >= Role.Submitter;

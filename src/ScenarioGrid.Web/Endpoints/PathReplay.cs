@@ -71,7 +71,7 @@ internal static class PathReplay
 
     private static CellResult? FindResult(RunFolder folder, long cell)
     {
-        var results = folder.IsLarge ? [] : StoredDecision.GetState(folder).Results;
+        var results = StoredDecision.GetState(folder).Results;
         return results.FirstOrDefault(result => result.Cell == cell && result.Error is null);
     }
 }

@@ -7,9 +7,8 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 

@@ -3,8 +3,7 @@ using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Pages;
@@ -37,7 +36,7 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
 
     public ChangeSummary? Summary => Proposal is null ? null : ChangeSummary.Create(Proposal);
 
-    public IReadOnlyList<MemoTable> Reserves => ReserveTables.Create(Book);
+    public IReadOnlyList<TextTable> Reserves => ReserveTables.Create(Book);
 
     /// <summary>The lists of the form. One without options is hidden.</summary>
     public IEnumerable<SelectField> Fields

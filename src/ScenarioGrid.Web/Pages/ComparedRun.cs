@@ -1,8 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
@@ -32,7 +31,7 @@ internal sealed record ComparedRun(
         var evaluation = result is null ? null : data.FindCell(result.Cell);
         var headline = data.Outcome.HasLostEvidence
             ? $"Incomplete: {VerdictText.LostEvidence}. Compute it with: scenariogrid resume {folder.Id}"
-            : new SummaryScreen(RunSummary.Create(data)).Title;
+            : new SummaryScreen(data.Summarise()).Title;
         var limits = evaluation?.Limits.Select(limit => BadgeView.FromLimit(data, evaluation, limit.Verdict));
         return new ComparedRun(folder.Id, folder.Campaign, headline, cell, [.. limits ?? []])
         {

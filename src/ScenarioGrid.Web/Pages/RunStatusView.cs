@@ -2,7 +2,6 @@ using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Web.Pages;
 
@@ -49,8 +48,6 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { State: "broken" } or { HasLostEvidence: true } => run.Verdict,
         { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
-        { Cells: > RunFolder.MaxCellsInMemory } =>
-            $"The run is too large for a report. Export it with: scenariogrid export {run.Id} --out cells.csv",
         { Done: 0 } => "There are no results yet.",
         { State: "completed" } => "",
         { State: "running" } => "The run is not complete, so the recommendation may still change.",

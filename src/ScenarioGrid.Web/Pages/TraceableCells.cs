@@ -47,11 +47,6 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     public static TraceableCells Read(RunFolder folder)
     {
         ArgumentNullException.ThrowIfNull(folder);
-        if (folder.IsLarge)
-        {
-            return new TraceableCells(folder.Campaign, folder.Grid, null);
-        }
-
         var state = StoredDecision.GetState(folder);
         var cells = new TraceableCells(state.Campaign, state.Grid, state.Frontier.Recommendation)
         {

@@ -9,7 +9,7 @@
   const pathSeconds = 25; // duration of the replay of a whole path
   const isDense = map.classList.contains('dense');
   const compact = new Intl.NumberFormat('en-US', { notation: 'compact', maximumSignificantDigits: 3 });
-  const formatMoney = value => `${compact.format(value).replace('K', 'k')} USD`;
+  const formatMoney = value => `${value < 0 ? '-' : ''}$${compact.format(Math.abs(value)).replace('K', 'k')}`;
   const colours = ['--bad', '--accent', '--unsure', '--lit', '--muted'];
   const setColour = (element, loss) =>
     element.style.setProperty('--loss', `var(${colours[data.types.indexOf(loss.type) % colours.length]})`);
@@ -175,7 +175,7 @@
       instance.style.setProperty('--share', shares[0] ?? 0);
       if (lost.length > 0) setColour(instance, lost[0]);
       const amounts = lost.map(loss => (isDense && losses.length === 1 ? '' : `${loss.type} `) + formatMoney(loss.values[at]));
-      instance.querySelector('.amount').textContent = prices ? `price ${prices[at]} USD` : amounts.join('\n');
+      instance.querySelector('.amount').textContent = prices ? `price $${prices[at]}` : amounts.join('\n');
     });
     showSpread?.(at);
     drawLines();

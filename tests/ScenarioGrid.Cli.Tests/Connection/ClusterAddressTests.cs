@@ -1,5 +1,5 @@
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
+using ScenarioGrid.Client.Remote;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 

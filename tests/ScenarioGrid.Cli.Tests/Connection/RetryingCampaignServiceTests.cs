@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 
 namespace ScenarioGrid.Cli.Tests.Connection;
 
@@ -40,7 +40,7 @@ public class RetryingCampaignServiceTests
             },
         };
         var service = new RetryingCampaignService(
-            fake, "here", ClusterConnection.DefaultRetryTimeout, time, _ => { }, default);
+            fake, "here", GridClientOptions.DefaultRetryTimeout, time, _ => { }, default);
 
         Assert.Empty(await service.ListAsync(Caller.Local));
     }

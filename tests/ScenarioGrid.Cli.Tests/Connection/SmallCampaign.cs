@@ -13,7 +13,7 @@ internal sealed record SmallCampaign(CampaignSubmission Submission, IReadOnlyLis
     {
         using var folder = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog);
         return new SmallCampaign(
-            new CampaignSubmission(folder.Campaign.Text, folder.Manifest.BlockPaths), folder.Results);
+            new CampaignSubmission(folder.Campaign.Text, folder.Manifest.BlockPaths), folder.Digest.Decision.Results);
     }
 
     /// <summary>Returns the results with the given cells replaced by failures.</summary>

@@ -1,6 +1,6 @@
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Grains.Hosting;
 
 namespace ScenarioGrid.Cli.Tests.Connection;

@@ -4,9 +4,9 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.VisualBasic.FileIO;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Output;
@@ -47,7 +47,7 @@ internal static class VerdictOutputs
             return;
         }
 
-        var table = Regex.Match(page, "(?s)id=\"memo-configurations\".*?</table>").Value;
+        var table = Regex.Match(page, "(?s)id=\"block-configurations\".*?</table>").Value;
         var rows = Regex.Matches(table, @"(?s)<tr><td><span>(\d+).*?>([^<]*)</span></td></tr>");
         var shown = rows.Select(row => (ParseNumber(row.Groups[1].Value), row.Groups[2].Value));
         Assert.Equal(words.Where(pair => pair.Value.Length > 0).Select(pair => (pair.Key, pair.Value)), shown);
@@ -59,7 +59,7 @@ internal static class VerdictOutputs
 
         // A terminal wraps its rows, so they come from the table that it lays out.
         using var folder = await RunFolder.OpenAsync(run, BuiltInComponents.Catalog);
-        var block = SummaryTables.Configurations(RunSummary.Create(new ReportData(StoredRun.Analyse(folder))));
+        var block = SummaryTables.Configurations(new ReportData(StoredRun.Analyse(folder)).Summarise());
         foreach (var row in block.Tables.SelectMany(table => table.Rows).Where(_ => folder.Campaign.Limits.Count > 0))
         {
             Assert.Equal(words[row.Cell!.Value], row.Values[^1].Text);

@@ -59,7 +59,8 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     [Fact]
     public async Task The_least_recently_used_run_is_evicted_to_make_room()
     {
-        var bytes = (await CreateRuns(long.MaxValue).OpenAsync(Id, Caller.Local, default)).ResultBytes;
+        var bytes = (await CreateRuns(long.MaxValue).OpenAsync(Id, Caller.Local, default)).Digest.Decision
+            .ShortlistBytes;
         var runs = CreateRuns(bytes * 3 / 2);
         _service.Campaigns["other"] = FakeCampaign.Completed(_small.Submission with { Id = "other" }, _small.Results);
 
@@ -71,14 +72,13 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_campaign_above_the_memory_limit_has_no_report_but_can_be_edited()
+    public async Task A_campaign_that_exceeds_the_cache_still_has_its_report_and_can_be_edited()
     {
         await using var site = await PageSite.StartAsync(CreateRuns(maxResultBytes: 1000));
 
         var report = await site.Client.GetAsync($"/runs/{Id}/report");
 
-        Assert.Equal(HttpStatusCode.Conflict, report.StatusCode);
-        Assert.Contains($"scenariogrid show {Id}", await report.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, report.StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/what-if?source=run/{Id}")).StatusCode);
     }
 
@@ -89,14 +89,26 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         using var cache = new RunCache(runs, TimeProvider.System);
         var small = Assert.Single(await runs.ListAsync([], Caller.Local, default));
         var release = new TaskCompletionSource();
-        _service.BeforeCall = _ => release.Task;
+        var secondCall = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var calls = 0;
+        _service.BeforeCall = _ =>
+        {
+            if (Interlocked.Increment(ref calls) == 2)
+            {
+                secondCall.SetResult();
+            }
+
+            return release.Task;
+        };
         Task<string> Read(string owner, long cells) => cache.GetOrComputeAsync(
             small with { Summary = small.Summary with { Owner = owner, Cells = cells } }, "text", Caller.Local,
             folder => folder.Campaign.Text, default);
 
         Task[] pages = [Read("ada", 5_000), Read("bob", 5_000), Read("cy", 12)];
+        await secondCall.Task;
 
-        Assert.Equal(2, _service.Calls.Count(call => call == nameof(ICampaignService.GetStatusAsync)));
+        // One queue serves these requests in order, so Bob's would have come before Cy's.
+        Assert.Equal(2, calls);
         release.SetResult();
         await Task.WhenAll(pages);
     }

@@ -30,7 +30,7 @@ public sealed partial class MonitorPagesTests : IAsyncLifetime
 
     [Fact]
     public async Task The_page_of_a_bridge_lists_its_routes() => Assert.Matches(
-        "(?s)wormhole: upgrade.*>300M USD<.*>unknown<", await _site.Client.GetStringAsync("/instances/local:wormhole"));
+        "(?s)wormhole: upgrade.*>\\$300M<.*>unknown<", await _site.Client.GetStringAsync("/instances/local:wormhole"));
 
     [Theory]
     [InlineData("/monitors", 200)]

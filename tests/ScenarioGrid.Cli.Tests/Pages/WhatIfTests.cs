@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Pages;
 

@@ -38,7 +38,7 @@ internal sealed class SimulatedDecision(Simulation simulation, PlanCache plans) 
     }
 
     public Task<byte[]?> DrawMapAsync(
-        CampaignRecord campaign, DecisionState state, ICaseQueue cases, CancellationToken stop) =>
+        CampaignRecord campaign, DecisionState state, string resultHash, ICaseQueue cases, CancellationToken stop) =>
         Task.FromResult<byte[]?>(null);
 
     /// <summary>Asks for numbered cases, and returns true if all their results are correct.</summary>

@@ -15,7 +15,7 @@ using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Analysis.StressMaps;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
-using ScenarioGrid.Tests.Reporting.Memo;
+using ScenarioGrid.Tests.Reporting.Tables;
 
 namespace ScenarioGrid.Tests.Analysis;
 
@@ -64,14 +64,14 @@ public class GroupDecisionTests
     [InlineData("presets={proposal: {slow.deviation: 0.1 %}}")]
     [InlineData("sweep={lend-*.supplyCap: [1x, 2x, 400x]}")]
     [Trait("Run", "Nightly")]
-    public void The_choice_of_stored_measures_changes_neither_the_verdict_nor_the_memo(string question)
+    public void The_choice_of_stored_measures_changes_neither_the_verdict_nor_the_report(string question)
     {
         const string Stress = "uncertainties={pool-*.liquidity: [0.5x]}";
         var all = Run(question, Stress, Limit);
         var few = Run(question, Stress, Limit, "store=[]");
 
         Assert.Equal(all.Assessment.Status, few.Assessment.Status);
-        Assert.Equal(WriteMemo(all), WriteMemo(few));
+        Assert.Equal(WritePost(all), WritePost(few));
         Assert.All(ReportFormats.All.Values, format => format.Write(new ReportData(few), new MemoryStream()));
     }
 
@@ -124,7 +124,7 @@ public class GroupDecisionTests
     {
         const string Uncapped = "scenario.instances.lend-c={kind: cdp-lending, oracle: feed, router: router}";
 
-        var memo = WriteMemo(Run(Uncapped, "presets={proposal: {lend-*.supplyCap: 2x}}", Limit));
+        var memo = WritePost(Run(Uncapped, "presets={proposal: {lend-*.supplyCap: 2x}}", Limit));
 
         var body = memo.Split("<details>")[0];
         Assert.Matches("lend-a.supplyCap . 40M USD . 80M USD .\n. lend-b.supplyCap . 80M USD . 160M USD", body);
@@ -160,7 +160,7 @@ public class GroupDecisionTests
         Assert.Contains(isTheft ? "sale.holderLoss" : "lending.reserveLoss.USDC", names);
         Assert.Equal(GetEstimates(all), GetEstimates(few));
         Assert.Equal(all.Assessment.Status, few.Assessment.Status);
-        Assert.Equal(WriteMemo(all), WriteMemo(few));
+        Assert.Equal(WritePost(all), WritePost(few));
     }
 
     [Fact]
@@ -177,17 +177,17 @@ public class GroupDecisionTests
 
         Assert.Equal(2, campaign.Instances.Count(lender => lender.FilledCaps.Contains("assets.rsETH.fillSupplyCap")));
         Assert.Empty(Assert.Single(outcome.Evidence.ChangeChecks).Untested);
-        Assert.Matches("^## .*: Caps 1x → 1.2x", WriteMemo(outcome));
-        var body = WriteMemo(outcome).Split("<details>")[0];
+        Assert.Matches("^## .*: Caps 1x → 1.2x", WritePost(outcome));
+        var body = WritePost(outcome).Split("<details>")[0];
         Assert.Contains("Open credit (rsETH, lending)", body);
         Assert.Contains("Open credit (rsETH, lend-b)", body);
-        Assert.Contains("Exact figures (lend-b)", WriteMemo(outcome));
+        Assert.Contains("Exact figures (lend-b)", WritePost(outcome));
         Summaries.AssertFits(outcome);
 
         string[] doubled =
             ["lend*.assets.WETH.supplyCap=4M WETH", "presets={proposal: {lend*.assets.WETH.supplyCap: 2x}}"];
         var riskier = Run(source.Bind(doubled, new())!);
-        Assert.Matches("riskier loans. New WETH at lend-b .* also possible at lending", WriteMemo(riskier));
+        Assert.Matches("riskier loans. New WETH at lend-b .* also possible at lending", WritePost(riskier));
     }
 
     private static RunOutcome Run(params string[] overrides) => Run(GroupTests.Bind(overrides));
@@ -202,7 +202,7 @@ public class GroupDecisionTests
         };
     }
 
-    private static string WriteMemo(RunOutcome outcome)
+    private static string WritePost(RunOutcome outcome)
     {
         using var stream = new MemoryStream();
         new MarkdownReport().Write(new ReportData(outcome), stream);

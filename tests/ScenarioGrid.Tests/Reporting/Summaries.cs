@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Findings;
+using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting;
@@ -9,13 +9,13 @@ namespace ScenarioGrid.Tests.Reporting;
 /// <summary>Shortcuts to the summary of a run, and the size that its first screen must keep.</summary>
 internal static class Summaries
 {
-    public static RunSummary Summarise(this RunOutcome outcome) => RunSummary.Create(new ReportData(outcome));
+    public static RunSummary Summarise(this RunOutcome outcome) => new ReportData(outcome).Summarise();
 
     public static List<LabelledFinding> Find(this RunSummary summary, string code) =>
         [.. summary.Findings.Where(finding => finding.Code == code)];
 
     public static List<string> GetSentences(this ReportData data, params FindingCode[] codes) =>
-        [.. codes.SelectMany(code => RunSummary.Create(data).Find(JsonValues.ToCode(code))).Select(f => f.ToString())];
+        [.. codes.SelectMany(code => data.Summarise().Find(JsonValues.ToCode(code))).Select(f => f.ToString())];
 
     public static string Print(this RunOutcome outcome) =>
         string.Join('\n', new TerminalSummary(new ReportData(outcome)).LayOutSummary());

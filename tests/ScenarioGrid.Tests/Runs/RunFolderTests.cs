@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
@@ -103,8 +104,8 @@ public sealed class RunFolderTests : IDisposable
         }
 
         using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
-        Assert.Equal(299, reopened.Results.Count(r => r.Error is null));
-        Assert.Equal(299, Assert.Single(reopened.Results, r => r.Error is not null).Cell);
+        Assert.Equal(299, reopened.Digest.Decision.Results.Count(r => r.Error is null));
+        Assert.Equal(299, Assert.Single(reopened.Digest.Decision.Results, r => r.Error is not null).Cell);
     }
 
     [Fact]
@@ -117,8 +118,8 @@ public sealed class RunFolderTests : IDisposable
         }
 
         using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
-        Assert.Equal([3L, 4L], reopened.Results.Select(r => r.Cell));
-        Assert.All(reopened.Results, r => Assert.Null(r.Error));
+        Assert.Equal([3L, 4L], reopened.Digest.Decision.Results.Select(r => r.Cell));
+        Assert.All(reopened.Digest.Decision.Results, r => Assert.Null(r.Error));
     }
 
     [Fact]
@@ -136,7 +137,7 @@ public sealed class RunFolderTests : IDisposable
         bytes[(int)(bytes.Length * 0.5)] ^= 1;
         await File.WriteAllBytesAsync(journal, bytes);
         using var reopened = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
-        Assert.Equal([0L, 1L, 3L, 4L], reopened.Results.Select(r => r.Cell));
+        Assert.Equal([0L, 1L, 3L, 4L], reopened.Digest.Decision.Results.Select(r => r.Cell));
         reopened.Resume(DateTime.UnixEpoch);
         reopened.Add([Succeeded(2)]);
         using var last = await RunFolder.OpenAsync(Path.Combine(_root, "run"), BuiltInComponents.Catalog);
@@ -147,7 +148,7 @@ public sealed class RunFolderTests : IDisposable
     public async Task A_damaged_file_of_a_large_run_is_reported_on_reading_and_discarded_on_repair()
     {
         var path = Path.Combine(_root, "large");
-        var large = CreateCampaign(RunFolder.MaxCellsInMemory + 1);
+        var large = CreateCampaign(SweepDecision.GetCapacity(SmallCampaign) + 1);
         using (var folder = RunFolder.Create(_root, "large", large, BlockPaths, DateTime.UnixEpoch))
         {
             folder.Add([.. Enumerable.Range(0, 512).Select(c => Succeeded(c))]);
@@ -179,10 +180,10 @@ public sealed class RunFolderTests : IDisposable
     [Fact]
     public async Task A_large_run_reads_its_results_from_disk()
     {
-        var large = CreateCampaign(RunFolder.MaxCellsInMemory + 1);
+        var large = CreateCampaign(SweepDecision.GetCapacity(SmallCampaign) + 1);
         using (var folder = RunFolder.Create(_root, "large", large, BlockPaths, DateTime.UnixEpoch))
         {
-            Assert.True(folder.IsLarge);
+            Assert.False(folder.Digest.Decision.KeepsAllCells);
             folder.Add([.. Enumerable.Range(0, 256).Select(c => c == 7 ? Failed(7) : Succeeded(c))]);
             folder.Add([Succeeded(300), Succeeded(512)]);
             folder.Add([Succeeded(7)]);

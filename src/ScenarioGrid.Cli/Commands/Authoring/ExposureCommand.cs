@@ -9,7 +9,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;

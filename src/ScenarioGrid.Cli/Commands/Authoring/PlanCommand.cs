@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 

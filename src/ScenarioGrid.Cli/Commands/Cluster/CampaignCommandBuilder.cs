@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -23,7 +24,7 @@ internal sealed class CampaignCommandBuilder
     /// <param name="action">The action, which returns the exit code.</param>
     /// <param name="options">Further options.</param>
     public Command Create(
-        string name, string help, Func<ClusterConnection, ParseResult, Terminal, CancellationToken, Task<int>> action,
+        string name, string help, Func<GridClient, ParseResult, Terminal, CancellationToken, Task<int>> action,
         params Option[] options)
     {
         var noColor = CommonOptions.NoColor();

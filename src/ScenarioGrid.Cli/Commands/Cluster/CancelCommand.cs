@@ -22,7 +22,7 @@ internal static class CancelCommand
         {
             var name = parsed.GetValue(builder.Campaign)!;
             var id = (await link.FindAsync(name)).Campaign;
-            var status = await link.Service.CancelAsync(id, parsed.GetValue(reason)!, ClusterConnection.Caller);
+            var status = await link.Service.CancelAsync(id, parsed.GetValue(reason)!, link.Caller);
             Terminal.WriteLine(ClusterProgress.Summarise(status));
             return ExitCode.Ok;
         }, reason);

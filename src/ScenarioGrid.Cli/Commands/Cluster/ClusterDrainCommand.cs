@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 
@@ -30,9 +31,9 @@ internal static class ClusterDrainCommand
         {
             await using var link = await ClusterConnection.OpenAsync(
                 ClusterOption.GetRequired(parsed.GetValue(cluster)), new Terminal(noColor: true), stop);
-            var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
+            var status = await link.Service.GetClusterStatusAsync(link.Caller);
             var found = Find(status.Silos, parsed.GetValue(silo)!);
-            await link.Service.DrainAsync(found.Silo, ClusterConnection.Caller);
+            await link.Service.DrainAsync(found.Silo, link.Caller);
             var workingSilos = await WaitUntilLeftAsync(link, found.Silo, stop);
             Terminal.WriteLine(FormattableString.Invariant($"{found.Silo} has left; working silos: {workingSilos}"));
             return ExitCode.Ok;
@@ -56,11 +57,11 @@ internal static class ClusterDrainCommand
 
     /// <summary>Waits until the silo has left the cluster, and returns the number of silos still working.</summary>
     /// <remarks>There is no timeout, because the silo finishes its tasks however long they take.</remarks>
-    private static async Task<int> WaitUntilLeftAsync(ClusterConnection link, string silo, CancellationToken stop)
+    private static async Task<int> WaitUntilLeftAsync(GridClient link, string silo, CancellationToken stop)
     {
         while (true)
         {
-            var silos = (await link.Service.GetClusterStatusAsync(ClusterConnection.Caller)).Silos;
+            var silos = (await link.Service.GetClusterStatusAsync(link.Caller)).Silos;
             if (silos.All(s => s.Silo != silo))
             {
                 return silos.Count(s => s.State == SiloSummary.Working);

@@ -48,7 +48,7 @@ internal static class ClusterStatusCommand
 
             await using var link = await ClusterConnection.OpenAsync(
                 address ?? ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, stop);
-            var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
+            var status = await link.Service.GetClusterStatusAsync(link.Caller);
             Print(status, parsed.GetValue(output)!, terminal);
             return ExitCode.Ok;
         });

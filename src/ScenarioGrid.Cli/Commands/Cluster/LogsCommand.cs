@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
@@ -23,7 +24,7 @@ internal static class LogsCommand
             {
                 // Read the status first. If the campaign has ended by then, the log is complete.
                 var hasEnded = !parsed.GetValue(follow)
-                    || (await link.Service.GetStatusAsync(id, ClusterConnection.Caller)).HasEnded;
+                    || (await link.Service.GetStatusAsync(id, link.Caller)).HasEnded;
                 next = await PrintAsync(link, id, next);
                 if (hasEnded)
                 {
@@ -33,12 +34,12 @@ internal static class LogsCommand
         }, follow);
     }
 
-    private static async Task<long> PrintAsync(ClusterConnection link, string id, long next)
+    private static async Task<long> PrintAsync(GridClient link, string id, long next)
     {
         LogPage page;
         do
         {
-            page = await link.Service.GetLogAsync(id, next, ClusterConnection.Caller);
+            page = await link.Service.GetLogAsync(id, next, link.Caller);
             foreach (var line in page.Lines)
             {
                 var time = DateTimeOffset.FromUnixTimeMilliseconds(line.Ms).UtcDateTime;

@@ -3,7 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
@@ -89,7 +89,7 @@ internal static class RemoveCommand
             return ExitCode.Interrupted;
         }
 
-        await link.Service.RemoveAsync(id, ClusterConnection.Caller);
+        await link.Service.RemoveAsync(id, link.Caller);
         Terminal.WriteLine($"removed {id} from {link.Address}");
         return ExitCode.Ok;
     }

@@ -17,7 +17,7 @@ internal static class RetryCommand
         {
             var before = await link.FindAsync(parsed.GetValue(builder.Campaign)!);
             var id = before.Campaign;
-            await link.Service.RetryAsync(id, ClusterConnection.Caller);
+            await link.Service.RetryAsync(id, link.Caller);
             Terminal.WriteLine(before.Failed > 0
                 ? FormattableString.Invariant($"{id}: {before.Failed} configurations will be recomputed")
                 : $"{id}: no configuration failed; checking all results and recomputing any that are damaged");

@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 
@@ -58,7 +59,7 @@ internal static class SubmitCommand
             var chosenId = SubmissionId.Choose(submission, campaign, parsed.GetValue(runs)!);
             submission = submission with { Id = chosenId, WantsMap = wantsMap };
             await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
-            var response = await PluginSubmission.SubmitAsync(link.Client, submission, campaign);
+            var response = await link.Client.SubmitCheckedAsync(submission, campaign);
             CommonOptions.CheckCampaign(response.Campaign);
             var isDetached = parsed.GetValue(noWait);
             PrintResponse(campaign, response, parsed.GetValue(output)!, isDetached, terminal);
@@ -112,7 +113,7 @@ internal static class SubmitCommand
 
     /// <summary>Downloads results into a run folder until the campaign ends, and prints them.</summary>
     private static async Task<int> CollectAsync(
-        ClusterConnection link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
+        GridClient link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
         CancellationToken stop)
     {
         try

@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
@@ -68,7 +69,7 @@ internal static class WatchCommand
         return command;
     }
 
-    private static async Task<List<string>> FindAllAsync(ClusterConnection link, string[] names)
+    private static async Task<List<string>> FindAllAsync(GridClient link, string[] names)
     {
         var ids = new List<string>();
         foreach (var name in names)
@@ -82,7 +83,7 @@ internal static class WatchCommand
     /// <summary>Removes each campaign from <paramref name="pending"/> when it ends, and returns all verdicts.</summary>
     /// <remarks>Progress counts the cells of a single campaign, and otherwise the campaigns.</remarks>
     private static async Task<List<RunStatus>> WatchAsync(
-        ClusterConnection link, List<string> pending, Terminal terminal, CancellationToken stop)
+        GridClient link, List<string> pending, Terminal terminal, CancellationToken stop)
     {
         var total = pending.Count;
         var silos = new SiloList(link);
@@ -92,7 +93,7 @@ internal static class WatchCommand
         {
             foreach (var id in pending.ToList())
             {
-                var status = await link.Service.GetStatusAsync(id, ClusterConnection.Caller);
+                var status = await link.Service.GetStatusAsync(id, link.Caller);
                 progress.ReportProblem(status);
                 if (status.HasEnded)
                 {

@@ -2,8 +2,8 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Sharing;
@@ -24,8 +24,8 @@ internal static class SettingChecks
     public static IReadOnlyList<string> KnownVariables { get; } =
     [
         RunPipeline.MapVariable,
-        CommonOptions.RunsVariable, ClusterOption.Variable, Secrets.TokenVariable,
-        Secrets.TokenFileVariable, Secrets.RpcUrlVariable, Secrets.RpcUrlFileVariable,
+        CommonOptions.RunsVariable, ClusterOption.Variable, ClusterSecrets.TokenVariable,
+        ClusterSecrets.TokenFileVariable, RpcSecret.RpcUrlVariable, RpcSecret.RpcUrlFileVariable,
         .. Setting.All.Select(setting => setting.Environment).Where(HasPrefix),
     ];
 
@@ -79,7 +79,7 @@ internal static class SettingChecks
             }
 
             await using var link = await ClusterConnection.OpenAsync(address, terminal, stop, ClusterTimeout);
-            var status = await link.Service.GetClusterStatusAsync(ClusterConnection.Caller);
+            var status = await link.Service.GetClusterStatusAsync(link.Caller);
             var working = status.Silos.Count(silo => silo.State == "working");
             var detail = $"{link.Address} has {Prose.Count(working, "working silo")}";
             return working > 0
@@ -95,7 +95,7 @@ internal static class SettingChecks
         catch (Exception e) when (e is ClusterConnectionException or GridException or CommandException)
         {
             return Diagnosis.Fail(e.Message, $"Check that the cluster is running, and check {ClusterOption.Variable} "
-                + $"and {Secrets.TokenFileVariable}. Use --cluster none to skip this check.");
+                + $"and {ClusterSecrets.TokenFileVariable}. Use --cluster none to skip this check.");
         }
     }
 
@@ -118,7 +118,7 @@ internal static class SettingChecks
             ReadValue(name);
             return null;
         }
-        catch (Exception e) when (e is CommandException or ImportException)
+        catch (Exception e) when (e is CommandException or ImportException or ClusterConnectionException)
         {
             return Diagnosis.Fail(e.Message, "Correct or remove the variable.");
         }
@@ -128,9 +128,9 @@ internal static class SettingChecks
     private static void ReadValue(string name)
     {
         var value = Environment.GetEnvironmentVariable(name);
-        if (name is Secrets.RpcUrlVariable or Secrets.RpcUrlFileVariable)
+        if (name is RpcSecret.RpcUrlVariable or RpcSecret.RpcUrlFileVariable)
         {
-            _ = Secrets.ReadRpcEndpoint();
+            _ = RpcSecret.ReadRpcEndpoint();
         }
         else if (name == Setting.TokensFile.Environment)
         {
@@ -138,7 +138,7 @@ internal static class SettingChecks
         }
         else if (name.EndsWith("_FILE", StringComparison.Ordinal))
         {
-            _ = Secrets.GetSecretPath(name);
+            _ = ClusterSecrets.GetSecretPath(name);
         }
         else if (name == RecordingStore.EnvironmentVariable && RecordingStore.Shared.Configure(value) is { } problem)
         {

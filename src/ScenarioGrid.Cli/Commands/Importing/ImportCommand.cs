@@ -8,13 +8,13 @@ namespace ScenarioGrid.Cli.Commands.Importing;
 internal static class ImportCommand
 {
     public const string UrlArgumentError = "import takes no URL as an argument, because other processes can read "
-        + $"arguments; set {Secrets.RpcUrlVariable} or {Secrets.RpcUrlFileVariable}";
+        + $"arguments; set {RpcSecret.RpcUrlVariable} or {RpcSecret.RpcUrlFileVariable}";
 
     private const string Name = "import";
 
     public static Command Create() =>
         new(Name, "Read a protocol from its chain and write a starter campaign.\n\n"
-            + $"Set {Secrets.RpcUrlVariable} to the URL of a JSON-RPC node, or {Secrets.RpcUrlFileVariable} to the "
+            + $"Set {RpcSecret.RpcUrlVariable} to the URL of a JSON-RPC node, or {RpcSecret.RpcUrlFileVariable} to the "
             + "path of a file that contains it.")
         {
             LenderImports.CreateAave(),

@@ -72,7 +72,7 @@ internal sealed class ImportSubcommand
         shared._address.Description = addressDescription;
         shared._folder.DefaultValueFactory = _ => kind;
         var command = new Command(kind, description + "\n\nThe URL of the JSON-RPC node is read from "
-            + $"{Secrets.RpcUrlVariable}, or from the file that {Secrets.RpcUrlFileVariable} names.")
+            + $"{RpcSecret.RpcUrlVariable}, or from the file that {RpcSecret.RpcUrlFileVariable} names.")
         {
             shared._address, shared._block, shared._folder, shared._update,
         };
@@ -186,7 +186,7 @@ internal sealed class ImportSubcommand
         var cache = parsed.GetValue(_cache);
         CommonOptions.Require(cache is null || !parsed.GetValue(_noCache), "give --cache or --no-cache, but not both");
         CommonOptions.Require(cache is not "", "--cache needs the name of a folder");
-        return new ChainOptions(new RpcOptions(Secrets.ReadRpcEndpoint()) { Timeout = TimeSpan.FromSeconds(seconds) })
+        return new ChainOptions(new RpcOptions(RpcSecret.ReadRpcEndpoint()) { Timeout = TimeSpan.FromSeconds(seconds) })
         {
             Block = isNumber ? block : null,
             ChainId = parsed.GetValue(_chainId),

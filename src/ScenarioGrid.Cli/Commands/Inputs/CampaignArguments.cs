@@ -10,7 +10,8 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

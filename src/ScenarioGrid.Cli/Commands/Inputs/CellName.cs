@@ -24,8 +24,6 @@ internal static class CellName
             return known;
         }
 
-        CommonOptions.Require(
-            !folder.IsLarge, $"{folder.Id} is too large for a recommendation; name a configuration by its number");
         var state = StoredDecision.GetState(folder);
         var isRefused = name == Recommended
             && (StoredDecision.IsLost(folder) || state.Frontier.Recommendation?.Action == RecommendedAction.None);

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
+using ScenarioGrid.Client.Remote;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

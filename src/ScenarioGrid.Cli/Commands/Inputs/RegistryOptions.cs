@@ -2,7 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client;
+using ScenarioGrid.Client.Remote;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

@@ -5,6 +5,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;

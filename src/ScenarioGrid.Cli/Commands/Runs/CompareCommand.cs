@@ -8,8 +8,8 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -143,12 +143,12 @@ internal static class CompareCommand
         }
 
         var number = CellName.Find(folder, cell);
-        var state = folder.IsLarge ? null : StoredDecision.GetState(folder);
-        var grid = state?.Grid ?? folder.Grid;
+        var state = StoredDecision.GetState(folder);
+        var grid = state.Grid;
         CommonOptions.Require(number < grid.Count, string.Create(CultureInfo.InvariantCulture,
             $"{folder.Id} has no configuration {number}; its configurations are 0 to {grid.Count - 1}"));
-        var results = state?.Results ?? folder.Read();
-        var result = results.FirstOrDefault(r => r.Cell == number) ?? throw new CommandException(
+        var shortlisted = state.Results.FirstOrDefault(r => r.Cell == number);
+        var result = shortlisted ?? folder.Find(number) ?? throw new CommandException(
             ExitCode.NotFound, FormattableString.Invariant($"configuration {number} of {folder.Id} has no result yet"));
         if (result.Error is not null)
         {
@@ -157,7 +157,7 @@ internal static class CompareCommand
                 FormattableString.Invariant($"configuration {number} of {folder.Id} failed: {result.Error}"));
         }
 
-        var compared = new ComparedCell(state?.Campaign ?? folder.Campaign, grid, result);
+        var compared = new ComparedCell(state.Campaign, grid, result);
         if (compared.HasShortBaseCase)
         {
             var failedCase = result.StressCases.Count == 0
@@ -183,7 +183,7 @@ internal static class CompareCommand
         else
         {
             terminal.WriteTable(["SETTING", from, to],
-                [.. comparison.Settings.Select(s => (IReadOnlyList<MemoValue>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
+                [.. comparison.Settings.Select(s => (IReadOnlyList<TextValue>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
         }
 
         Terminal.WriteLine();
@@ -194,11 +194,11 @@ internal static class CompareCommand
             Terminal.WriteLine();
             terminal.WriteTable(["FAIL IF", "VERDICT"],
                 [.. comparison.Limits.Select(l =>
-                    (IReadOnlyList<MemoValue>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
+                    (IReadOnlyList<TextValue>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
         }
     }
 
-    private static IReadOnlyList<MemoValue> CreateRow(ComparedMeasure measure) =>
+    private static IReadOnlyList<TextValue> CreateRow(ComparedMeasure measure) =>
     [
         measure.Label,
         Figures.FormatPrecise(measure.From.Value, measure.Unit),
@@ -208,7 +208,7 @@ internal static class CompareCommand
         FormatChange(measure),
     ];
 
-    private static MemoValue FormatChange(ComparedMeasure measure) => measure.Change switch
+    private static TextValue FormatChange(ComparedMeasure measure) => measure.Change switch
     {
         Change.Better => new(measure.ChangeText, Verdict.Pass),
         Change.Worse => new(measure.ChangeText, Verdict.Fail),

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Backtesting;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Commands.Inputs;
-using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Client;
@@ -63,12 +62,12 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
         {
             var local = RunFolder.Create(root, null, campaign, blockPaths, DateTime.UtcNow);
             running.Enqueue(local);
-            await PluginSubmission.SubmitAsync(_client, submission with { Id = local.Id }, campaign);
+            await _client.SubmitCheckedAsync(submission with { Id = local.Id }, campaign);
             return;
         }
 
         submission = submission with { Id = SubmissionId.FromContent(submission, campaign) };
-        var response = await PluginSubmission.SubmitAsync(_client, submission, campaign);
+        var response = await _client.SubmitCheckedAsync(submission, campaign);
         var folder = await RemoteRun.OpenAsync(grid.Cluster, response.Campaign, root);
         running.Enqueue(folder);
         folder.Continue(DateTime.UtcNow);
@@ -83,7 +82,7 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
             return Task.CompletedTask;
         }, stop);
         Engine ??= status.Engine;
-        var results = folder.Results;
+        var results = folder.Read().ToList();
         var problem = status switch
         {
             { DisputedCells: > 0 } => $"DISPUTED: silos disagree on its results; run: scenariogrid retry {folder.Id}",

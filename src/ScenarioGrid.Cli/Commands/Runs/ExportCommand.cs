@@ -55,9 +55,7 @@ internal static class ExportCommand
             {
                 CommonOptions.Require(file != "-" || Console.IsOutputRedirected,
                     "Parquet is a binary format; specify a file with --out");
-                CommonOptions.Require(!folder.IsLarge, $"{folder.Id} is too large for one Parquet file; use its files: "
-                    + Path.Combine(folder.FullPath, "cells", "part-*.parquet"));
-                WriteParquet(final.Table, [.. results], file);
+                WriteParquet(final.Table, results, file);
             }
             else if (file == "-")
             {
@@ -88,7 +86,7 @@ internal static class ExportCommand
         }
     }
 
-    private static void WriteParquet(ResultTable table, IReadOnlyList<CellResult> results, string file)
+    private static void WriteParquet(ResultTable table, IEnumerable<CellResult> results, string file)
     {
         if (file != "-")
         {

@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -71,9 +72,9 @@ internal static class ListCommand
         return command;
     }
 
-    private static async Task ListCampaignsAsync(ClusterConnection link, string output, Terminal terminal)
+    private static async Task ListCampaignsAsync(GridClient link, string output, Terminal terminal)
     {
-        var campaigns = await link.Service.ListAsync(ClusterConnection.Caller);
+        var campaigns = await link.Service.ListAsync(link.Caller);
         var now = DateTime.UtcNow;
         using (var rows = new RowWriter(Console.Out, output, CampaignColumns, terminal))
         {

@@ -40,9 +40,6 @@ internal static class ReportCommand
         {
             var terminal = new Terminal(noColor: true);
             using var folder = await run.OpenAsync(parsed, terminal, stop);
-            CommonOptions.Require(!folder.IsLarge, FormattableString.Invariant(
-                $"{folder.Id} has {folder.Grid.Count} configurations, but reports hold {RunFolder.MaxCellsInMemory}; ")
-                + $"read the results with: scenariogrid export {folder.Id} --out cells.csv");
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
             var outcome = await Cancellable.RunAsync(
                 () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);

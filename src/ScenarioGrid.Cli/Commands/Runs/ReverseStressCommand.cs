@@ -7,7 +7,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -131,13 +131,13 @@ internal static class ReverseStressCommand
     }
 
     /// <summary>Returns the row for one uncertainty that is stressed on its own.</summary>
-    private static IReadOnlyList<MemoValue> CreateRow(ReverseStressResult result, int index)
+    private static IReadOnlyList<TextValue> CreateRow(ReverseStressResult result, int index)
     {
         var text = result.CreateText();
         string Format(double severity) => text.FormatValue(index, severity);
 
         var direction = result.Directions[index];
-        MemoValue[] declared = [direction.Name, Format(severity: 0), Format(severity: 1)];
+        TextValue[] declared = [direction.Name, Format(severity: 0), Format(severity: 1)];
         if (result.SingleStresses[index] is not { } point)
         {
             var maxSeverity = Math.Min(direction.MaxSeverity, ReverseStressSearch.MaxDistance);

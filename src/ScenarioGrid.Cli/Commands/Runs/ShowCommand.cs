@@ -30,7 +30,7 @@ internal static class ShowCommand
             CommonOptions.Require(
                 !parsed.GetValue(details) || format == "table", $"--details cannot be used with --output {format}");
             using var folder = await run.OpenAsync(parsed, terminal, stop);
-            if (parsed.GetValue(details) && !folder.IsLarge)
+            if (parsed.GetValue(details))
             {
                 var outcome = await Cancellable.RunAsync(() => StoredRun.Analyse(folder), stop);
                 OutcomePrinter.PrintDetails(outcome, RunHints.GetShortPath(folder), terminal);

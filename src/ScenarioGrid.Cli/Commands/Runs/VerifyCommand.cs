@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Globalization;
-using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
@@ -85,8 +84,8 @@ internal static class VerifyCommand
         {
             Recordings = null, Rate = folder.Manifest.GetSweepRate(),
         };
-        var computed = SweepDecision.Create(folder.Campaign, folder.Read())
-            .GatherEvidence(runner, forReport: stored.Reruns is not null, stop);
+        var computed = folder.Digest.Decision.GatherEvidence(
+            runner, cell => folder.Find(cell)!, forReport: stored.Reruns is not null, stop);
         return DecisionFormat.Write(computed, hash).AsSpan().SequenceEqual(DecisionFormat.Write(stored, hash));
     }
 

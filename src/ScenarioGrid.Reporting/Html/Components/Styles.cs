@@ -8,5 +8,5 @@ internal static class Styles
 {
     public static string? Get(Verdict? verdict) => verdict?.ToString().ToLowerInvariant();
 
-    public static string? Get(MemoValue value) => value.IsTested ? $"{Get(value.Verdict)} tested" : Get(value.Verdict);
+    public static string? Get(TextValue value) => value.IsTested ? $"{Get(value.Verdict)} tested" : Get(value.Verdict);
 }

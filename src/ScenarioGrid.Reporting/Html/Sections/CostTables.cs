@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
@@ -19,11 +18,11 @@ internal static class CostTables
     /// <summary>Scaling a shorter horizon to a year would assume that its crisis recurs several times a year.</summary>
     private const double MinHorizonYears = 0.9;
 
-    public static MemoBlock Create(ReportData data)
+    public static TextBlock Create(ReportData data)
     {
         if (data.Outcome.CostBenefits is not [var total, ..] all)
         {
-            return MemoBlock.Empty;
+            return TextBlock.Empty;
         }
 
         var lines = total.Lines.Select(line => (string[])
@@ -31,18 +30,18 @@ internal static class CostTables
         string Describe(CostBenefit change) =>
             ConfigurationText.DescribeDifferences(data, data.FindCell(change.To)!, data.FindCell(change.From)!);
         var changes = all.Select(change => (string[])[Describe(change), .. Format(change.NetBenefit)]);
-        MemoTable[] tables =
+        TextTable[] tables =
         [
             new("Mean costs", ["Cost", "Today", "After the change", "Difference", "95 % interval"], lines),
             new("The change and its parts", ["Change", "Net benefit", "95 % interval"], changes),
         ];
-        MemoNote[] notes =
+        TextNote[] notes =
         [
             new("Costs added", Figures.FormatDollars(total.AddedCosts)),
             new("Costs avoided", Figures.FormatDollars(total.Savings)),
             .. GetPresentValue(data, total.NetBenefit),
         ];
-        return new MemoBlock("costs", "Costs and benefits", tables, notes);
+        return new TextBlock("costs", "Costs and benefits", tables, notes);
     }
 
     private static string[] Format(Estimate change) =>
@@ -53,14 +52,14 @@ internal static class CostTables
             : "too few paths",
     ];
 
-    private static IEnumerable<MemoNote> GetPresentValue(ReportData data, Estimate benefit)
+    private static IEnumerable<TextNote> GetPresentValue(ReportData data, Estimate benefit)
     {
         var years = data.Campaign.Grid.Horizon / Tick.SecondsPerYear;
         if (benefit.Low > 0 && years >= MinHorizonYears)
         {
             var value = PresentValue.Compute(DiscountRate, Enumerable.Repeat(benefit.Value / years, BenefitYears));
             var terms = $"{BenefitYears} years of net benefit at {Figures.Format(DiscountRate, Fraction.Info)}";
-            yield return new MemoNote("Present value", $"{Figures.FormatDollars(value)}, for {terms}");
+            yield return new TextNote("Present value", $"{Figures.FormatDollars(value)}, for {terms}");
         }
     }
 }

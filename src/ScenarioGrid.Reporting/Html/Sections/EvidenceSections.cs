@@ -2,9 +2,8 @@ using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
@@ -28,7 +27,7 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         CreateReproduce(),
     ];
 
-    private MemoTable CreateServiceTable(ServiceCurve curve)
+    private TextTable CreateServiceTable(ServiceCurve curve)
     {
         string[] CreateRow(string name, ServiceLoss loss) =>
         [
@@ -40,7 +39,7 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
 
         var full = Figures.FormatExact(curve.FullService, Fraction.Info);
         var title = ServiceText.GetTitle(data.Campaign);
-        return new MemoTable(
+        return new TextTable(
             curve.WeakestInstance is { } weakest ? $"{title}, which is lowest in {weakest}" : title,
             ["Path", "Lowest service level", $"Time below {full}", "Recovery time"],
             [CreateRow("Median", curve.Median), CreateRow("95th percentile", curve.Tail)]);
@@ -52,11 +51,13 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
             ? [ParallelChart.Create(sweep), SensitivityChart.Create(data)]
             : [];
         var summary = screen.Summary;
-        MemoBlock[] results =
+        TextBlock[] results =
             [SummaryTables.Limits(screen), SummaryTables.Cases(summary), SummaryTables.Configurations(summary)];
         return new ReportSection("configurations", "Configurations")
         {
-            Note = "The files report.json and cells.csv contain every configuration.",
+            Note = data.IsShortlist
+                ? "The command 'scenariogrid export' writes every configuration."
+                : "The files report.json and cells.csv contain every configuration.",
             Charts = [.. charts.OfType<Chart>()],
             Blocks = [.. results, .. _evidence.Specification(), CostTables.Create(data)],
         };
@@ -79,9 +80,9 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
         var failed = data.Frontier.Failed;
         var rows = failed.Take(MaxErrors).Select(result =>
             new[] { $"{result.Cell}", data.FormatSettings(data.Outcome.Grid.Settings(result.Cell)), result.Error! });
-        var errors = new MemoTable(
-            $"Errors ({rows.Count()} of {failed.Count})", ["Configuration", "Values", "Error"], rows, textColumns: 3);
-        var timeStep = new MemoBlock(
+        var title = $"Errors ({rows.Count()} of {data.Assessment.Counts.Errors})";
+        var errors = new TextTable(title, ["Configuration", "Values", "Error"], rows, textColumns: 3);
+        var timeStep = new TextBlock(
             "time-step", "Time step, on a separate sample",
             [.. TimeStepText.GetTables(data.Campaign, data.Assessment)], []);
         return new ReportSection("checks", "Checks")
@@ -94,15 +95,15 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
     private ReportSection CreateReproduce()
     {
         var run = screen.Summary.Provenance;
-        MemoNote[] identity =
+        TextNote[] identity =
             [new("Input hash", run.InputHash), new("Result hash", run.ResultHash), new("Machine", run.Machine)];
-        var file = new MemoNote("campaign.yaml", "") { Command = data.Campaign.Text };
+        var file = new TextNote("campaign.yaml", "") { Command = data.Campaign.Text };
         return new ReportSection("reproduce", "Reproduce")
         {
             Note = "Intervals cover sampling error, but not errors of the model. "
                 + "The same input, seed and engine give the same results on any machine and with any number of silos.",
             Blocks = [_evidence.Reproduce() with { Title = "Method" }],
-            Details = [new MemoBlock("campaign", "Campaign file and full hashes", [], [.. identity, file])],
+            Details = [new TextBlock("campaign", "Campaign file and full hashes", [], [.. identity, file])],
         };
     }
 }

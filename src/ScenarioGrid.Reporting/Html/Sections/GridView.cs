@@ -2,7 +2,8 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
@@ -95,12 +96,12 @@ public sealed record GridView(
             _ => ReadingText.Describe(configuration.Reason),
         };
         var figure = ReadingText.FormatValue(shown.Metric, shown.Read(configuration) with { Mark = null });
-        var value = new MemoValue(figure, verdict) { IsTested = configuration == sweep.Reported };
+        var value = new TextValue(figure, verdict) { IsTested = configuration == sweep.Reported };
         var tooltip = string.Join('\n', sweep.Describe(configuration));
         return new Square(value, $"{ReadingText.GetSymbol(verdict)} {remark}".Trim(), tooltip);
     }
 
     public sealed record Row(string Label, IReadOnlyList<Square> Squares);
 
-    public sealed record Square(MemoValue Value, string Remark = "", string? Tooltip = null);
+    public sealed record Square(TextValue Value, string Remark = "", string? Tooltip = null);
 }

@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
@@ -29,20 +28,20 @@ internal sealed class InputsSection(ReportData data)
         };
     }
 
-    private static IEnumerable<MemoNote> ListSlots(InstanceSpec instance) => instance.Slots
+    private static IEnumerable<TextNote> ListSlots(InstanceSpec instance) => instance.Slots
         .OrderBy(slot => slot.Key, StringComparer.Ordinal)
-        .Select(slot => new MemoNote(slot.Key, string.Join(", ", slot.Value)));
+        .Select(slot => new TextNote(slot.Key, string.Join(", ", slot.Value)));
 
-    private static MemoBlock CreateData(InputDataSummary input, int index)
+    private static TextBlock CreateData(InputDataSummary input, int index)
     {
-        var warnings = input.Warnings.Select(warning => new MemoNote("Warning", $"{warning}."));
-        var figures = input.Figures.Select(figure => new MemoNote(figure.Label, figure.Value));
-        return new MemoBlock($"data-{index}", input.Title, [], [.. warnings, .. figures, new("hash", input.Hash)]);
+        var warnings = input.Warnings.Select(warning => new TextNote("Warning", $"{warning}."));
+        var figures = input.Figures.Select(figure => new TextNote(figure.Label, figure.Value));
+        return new TextBlock($"data-{index}", input.Title, [], [.. warnings, .. figures, new("hash", input.Hash)]);
     }
 
     private static string FormatTime(double seconds) => QuantityFormat.Input(seconds, Second.Info);
 
-    private MemoTable CreateSweep()
+    private TextTable CreateSweep()
     {
         var grid = data.Outcome.Grid;
         string[] CreateRow(Axis axis)
@@ -55,7 +54,7 @@ internal sealed class InputsSection(ReportData data)
         return new("Sweep", ["Parameter", "Key", "From", "To", "Values"], grid.SweptAxes.Select(CreateRow), 2);
     }
 
-    private MemoTable CreateSchedule()
+    private TextTable CreateSchedule()
     {
         string[] CreateRow(string name, ComponentKind kind, IEnumerable<string> targets)
         {
@@ -76,31 +75,31 @@ internal sealed class InputsSection(ReportData data)
         return new("Stress schedule", ["Name", "Kind", "Target", "Case", "Onset", "Jitter", "Severity"], rows, 4);
     }
 
-    private MemoTable CreateCorrelations() => new(
+    private TextTable CreateCorrelations() => new(
         "Correlations between markets", ["First", "Second", "Correlation"],
         _campaign.Correlations.Select(pair => new[] { pair.First, pair.Second, QuantityFormat.Number(pair.Value) }), 2);
 
-    private MemoBlock CreateCrises()
+    private TextBlock CreateCrises()
     {
         var notes =
             from spec in _campaign.Crises
             let crisis = CrisisLibrary.Find(spec.Crisis)!
-            select new MemoNote(spec.Name, $"{crisis.Description} Source: {crisis.Source}");
-        return new MemoBlock("crises", "Historical crises", [], [.. notes]);
+            select new TextNote(spec.Name, $"{crisis.Description} Source: {crisis.Source}");
+        return new TextBlock("crises", "Historical crises", [], [.. notes]);
     }
 
-    private MemoBlock CreateParameters(string name, ComponentKind kind, double[] values, IEnumerable<MemoNote> slots)
+    private TextBlock CreateParameters(string name, ComponentKind kind, double[] values, IEnumerable<TextNote> slots)
     {
-        MemoValue[] CreateRow(ParameterInfo parameter, double value) =>
+        TextValue[] CreateRow(ParameterInfo parameter, double value) =>
         [
             parameter.Name,
             IsSwept(name, parameter) ? "swept" : ReportData.ParameterText(parameter, value),
             DescribeOrigin(name, parameter),
         ];
 
-        var table = MemoTable.FromValues(["Parameter", "Value", "Origin"], kind.Parameters.Zip(values, CreateRow));
-        MemoNote[] notes = [new("model", XmlDocs.Summary(kind.Type)), .. slots];
-        return new MemoBlock($"input-{name}", $"{name} ({kind.Name})", [table], notes);
+        var table = TextTable.FromValues(["Parameter", "Value", "Origin"], kind.Parameters.Zip(values, CreateRow));
+        TextNote[] notes = [new("model", XmlDocs.Summary(kind.Type)), .. slots];
+        return new TextBlock($"input-{name}", $"{name} ({kind.Name})", [table], notes);
     }
 
     private bool IsSwept(string owner, ParameterInfo parameter) =>

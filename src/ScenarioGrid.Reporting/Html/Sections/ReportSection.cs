@@ -1,6 +1,5 @@
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 
@@ -14,12 +13,12 @@ public sealed record ReportSection(string Id, string Title)
 
     public IReadOnlyList<Chart> Charts { get; init; } = [];
 
-    public IReadOnlyList<MemoTable> Tables { get; init; } = [];
+    public IReadOnlyList<TextTable> Tables { get; init; } = [];
 
-    public IReadOnlyList<MemoBlock> Blocks { get; init; } = [];
+    public IReadOnlyList<TextBlock> Blocks { get; init; } = [];
 
     /// <summary>Blocks of which only the title is shown at first.</summary>
-    public IReadOnlyList<MemoBlock> Details { get; init; } = [];
+    public IReadOnlyList<TextBlock> Details { get; init; } = [];
 
     public bool HasContent =>
         Sentences.Count + Charts.Count + Tables.Count + Details.Count > 0 || Blocks.Any(block => !block.IsEmpty);

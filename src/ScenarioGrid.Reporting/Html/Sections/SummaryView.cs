@@ -1,10 +1,8 @@
 using Microsoft.AspNetCore.Components;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Memo;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Html.Sections;
 

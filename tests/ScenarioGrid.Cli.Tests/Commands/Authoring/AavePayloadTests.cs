@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Reporting.Memo;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Starters.Lending;
 using Xunit.Abstractions;
 

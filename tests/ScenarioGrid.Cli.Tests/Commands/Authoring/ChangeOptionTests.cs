@@ -47,8 +47,8 @@ public sealed class ChangeOptionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("", "rsETH +90.9 %.* 180k USD")]
-    [InlineData("rsETH.supplyCap=1200", "180k USD +360k USD")]
+    [InlineData("", "rsETH +90.9 %.* \\$180k")]
+    [InlineData("rsETH.supplyCap=1200", "\\$180k +\\$360k")]
     public async Task The_tables_show_the_open_credit(string changes, string pattern) =>
         Assert.Matches(pattern, (await RunAsync(changes, "exposure")).Expect(ExitCode.Ok).Out);
 

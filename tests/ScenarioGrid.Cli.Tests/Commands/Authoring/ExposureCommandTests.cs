@@ -60,7 +60,7 @@ public sealed class ExposureCommandTests : IDisposable
         var table = await ConsoleRun.RunAsync([.. Command, "--html", _folder["e.html"]]);
         var json = JsonNode.Parse((await ConsoleRun.RunAsync([.. Command, "--json"])).Out)!;
 
-        Assert.Matches("\nXUSD +16 % +85k USD\n", table.Expect(ExitCode.Ok).Out);
+        Assert.Matches("\nXUSD +16 % +\\$85k\n", table.Expect(ExitCode.Ok).Out);
         Assert.Contains("loss if worthless", await File.ReadAllTextAsync(_folder["e.html"]), StringComparison.Ordinal);
         Assert.Equal(0.16, (double)Assert.Single(json["pegFailures"]!.AsArray())!["breachingDiscount"]!, 1e-9);
     }
@@ -71,7 +71,7 @@ public sealed class ExposureCommandTests : IDisposable
         var ended = await ConsoleRun.RunAsync(Command);
 
         var text = ended.Expect(ExitCode.Ok).Out.ReplaceLineEndings(" ");
-        Assert.Matches(@"After \+10 % in DAI alone[^.]*: 16.5k USD", text);
+        Assert.Matches(@"After \+10 % in DAI alone[^.]*: \$16.5k", text);
     }
 
     [Theory]

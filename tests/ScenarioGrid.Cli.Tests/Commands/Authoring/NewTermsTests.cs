@@ -76,7 +76,7 @@ public sealed class NewTermsTests : IDisposable
     [Theory]
     [InlineData($"{ModeTerms} {Members}", "(?s)New mode e48.*93.06 %")]
     [InlineData($"{Listing} {ModeTerms} {Members}", "PT listing .* and new mode e48")]
-    [InlineData("MKR.price=1494.95", "(?s)MKR price from .*1.05M USD.*0.996")]
+    [InlineData("MKR.price=1494.95", "(?s)MKR price from .*\\$1.05M.*0.996")]
     public async Task The_summary_names_each_new_mode_listing_and_price_once(string changes, string pattern) =>
         Assert.Matches(pattern, (await RunAsync(changes, "exposure", _folder["positions.csv"])).Out);
 

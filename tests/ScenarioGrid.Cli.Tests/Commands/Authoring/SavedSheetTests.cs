@@ -7,7 +7,7 @@ namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 /// </summary>
 public sealed class SavedSheetTests : IDisposable
 {
-    private const string Answer = "1.55M USD is liquidatable in 1 account, and debt above collateral is 150k";
+    private const string Answer = "$1.55M is liquidatable in 1 account, and debt above collateral is $150k";
 
     private const string Assets = "asset,PRICE,follows,ltv,threshold,bonus,borrowable\r\n"
         + "WETH,2000,ETH,0.8,0.83,0.05,TRUE\r\nWBTC,50000,BTC,0.7,0.75,0.05,false\r\n"

@@ -43,7 +43,7 @@ public sealed class LostEvidenceTests(SmallRun small) : IDisposable
         var run = CopyRun(_folder.Path, isDamaged);
         using (var stored = await RunFolder.OpenAsync(run, BuiltInComponents.Catalog))
         {
-            Assert.Equal(RunStatus.Incomplete, LargeRunSummary.Compute(stored).Assessment.Status);
+            Assert.Equal(RunStatus.Incomplete, StoredRun.Analyse(stored).Assessment.Status);
         }
 
         using var shown = JsonDocument.Parse((await ConsoleRun.RunAsync("show", run, "-o", "json")).Out);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using Parquet;
 using ScenarioGrid.Cli.Output;
@@ -88,8 +89,10 @@ public class ReadingCommandTests(SmallRun run)
         var sqlNames = columns.Select(name => name.Split(' ')[0].Replace('.', '_').Replace('-', '_'))
             .Select(name => name.Replace("_ciLow", "_ciLo").Replace("_ciHigh", "_ciHi"));
         Assert.Equal([.. sqlNames, "packed"], reader.Schema.GetDataFields().Select(f => f.Name));
-        Assert.Equal(await File.ReadAllBytesAsync(Path.Combine(run.Run, "cells", "part-0.parquet")),
-            await File.ReadAllBytesAsync(folder["cells.parquet"]));
+        using var group = reader.OpenRowGroupReader(0);
+        var lags = new double[group.RowCount];
+        await group.ReadAsync<double>(reader.Schema.FindDataField("twap_lag_p95"), lags);
+        Assert.Equal(expected.Select(text => double.Parse(text, CultureInfo.InvariantCulture)), lags);
     }
 
     [Fact]
@@ -154,7 +157,7 @@ public class ReadingCommandTests(SmallRun run)
         using (var source = await RunFolder.OpenAsync(run.Run, BuiltInComponents.Catalog))
         using (var forged = RunFolder.Create(copy.Path, "forged", source.Campaign, 128, DateTime.UnixEpoch))
         {
-            forged.Add([.. source.Results.Select(r => r.Cell != 4 ? r : r with
+            forged.Add([.. source.Digest.Decision.Results.Select(r => r.Cell != 4 ? r : r with
             {
                 Estimates = [r.Estimates[0] with { Value = Math.BitIncrement(r.Estimates[0].Value) },
                     .. r.Estimates[1..]],

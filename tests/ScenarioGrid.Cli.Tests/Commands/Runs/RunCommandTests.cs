@@ -69,7 +69,7 @@ public class RunCommandTests(SmallRun run)
         Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" not observed ?", StringComparison.Ordinal)));
         var details = await ConsoleRun.RunAsync("show", "nodata-01", "--runs", folder.Path, "--details");
         Assert.Contains(details.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
-            && l.Contains(" 0 USD ", StringComparison.Ordinal));
+            && l.Contains(" $0 ", StringComparison.Ordinal));
         var listed = (await ConsoleRun.RunAsync("list", "--runs", folder.Path)).Expect(ExitCode.Ok);
         Assert.Contains("? Undecided", listed.Out, StringComparison.Ordinal);
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));

@@ -71,7 +71,7 @@ public class TraceCommandTests(SmallRun run)
 
         var estimator = new CaseEstimator(plan, plan.Cells.Settings(7), values);
         var again = new CellResult(Cell: 7, estimator.EvaluateAll(plan.Campaign.Paths), Error: null);
-        var kept = folder.Results.Single(r => r.Cell == 7) with { Residuals = [] };
+        var kept = folder.Digest.Decision.Results.Single(r => r.Cell == 7) with { Residuals = [] };
         Assert.Equal(kept.ToBytes(), again.ToBytes());
         Assert.Equal(values, PathTrace.ComputeValues(plan, 7));
     }

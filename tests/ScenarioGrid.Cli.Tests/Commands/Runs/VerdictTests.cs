@@ -166,7 +166,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
         using (var whole = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog))
         using (var part = RunFolder.Create(Runs, Id, whole.Campaign, whole.Manifest.BlockPaths, DateTime.UtcNow))
         {
-            part.Add([.. whole.Results.SkipLast(1)]);
+            part.Add([.. whole.Digest.Decision.Results.SkipLast(1)]);
             part.End("interrupted", seconds: 1);
         }
 
@@ -234,10 +234,6 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
         var lines = await ConsoleRun.RunAsync("show", Id, "--runs", Runs, "-o", "jsonl");
         Assert.Equal(expected.Status, Parse(lines.OutLines[0]).GetProperty("runStatus").GetString());
-
-        // Runs that are too large for a report are summarised by this class instead.
-        using var folder = await RunFolder.OpenAsync(Path.Combine(Runs, Id), BuiltInComponents.Catalog);
-        Assert.Equal(expected.Status, LargeRunSummary.Compute(folder).Assessment.Status.ToCode());
     }
 
     private sealed record ExpectedVerdict(string Status, int ExitCode, string Label, string? Finding);

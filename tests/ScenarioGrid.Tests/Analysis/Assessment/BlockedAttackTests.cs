@@ -111,7 +111,7 @@ public class BlockedAttackTests
             objectives:
               robustness: minimise desk.stolen.mean
             """)));
-        Assert.EndsWith("< 0.01 USD.", Assert.Single(GetSentences(data)));
+        Assert.EndsWith("< $0.01.", Assert.Single(GetSentences(data)));
     }
 
     /// <summary>

@@ -23,7 +23,7 @@ public class LossAttributionTests
             measures: {both: small.price + large.price}
             objectives: {cost: minimise both.mean}
             """)));
-        Assert.Matches("large.price .* 3000 USD.* small.price .* 100 USD", string.Join(' ', GetSentences(data)));
+        Assert.Matches("large.price .* \\$3000.* small.price .* \\$100", string.Join(' ', GetSentences(data)));
     }
 
     private static List<string> GetSentences(ReportData data) => data.GetSentences(FindingCode.LossContribution);

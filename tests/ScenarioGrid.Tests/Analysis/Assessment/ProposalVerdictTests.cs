@@ -5,8 +5,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Overview;
-using ScenarioGrid.Reporting.Screens;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
@@ -266,7 +265,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
 
         Assert.Equal(RunStatus.Pass, data.Assessment.Status);
         Assert.Equal([recommended], data.Recommendation!.Cell.Settings);
-        var byCap = RunSummary.Create(data).Configurations.ToDictionary(c => c.Settings[0], c => c.Limits[0].Mark);
+        var byCap = data.Summarise().Configurations.ToDictionary(c => c.Settings[0], c => c.Limits[0].Mark);
         Assert.Equal((Verdict.Pass, Verdict.Fail), (byCap[12_000], byCap[900_000]));
     }
 
@@ -331,7 +330,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     {
         var result = await CampaignRunner.RunAsync(campaign);
         var data = new ReportData(SampleAssessment.CreateOutcome(campaign, result.Results, result.Evidence));
-        var screen = new SummaryScreen(RunSummary.Create(data));
+        var screen = new SummaryScreen(data.Summarise());
         var findings = screen.Summary.Findings.Select(finding => $"{finding.Code} {finding}");
         var marks = screen.Rows.Select(row => ReadingText.Format(row.Metric, row.Reported).Text);
         var headline = $"{screen.Summary.Status}: {screen.Title} {string.Join(' ', marks.Concat(findings))}";

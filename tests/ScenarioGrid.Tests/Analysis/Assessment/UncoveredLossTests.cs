@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Reporting;

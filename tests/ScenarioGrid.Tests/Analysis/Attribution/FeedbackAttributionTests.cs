@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Analysis.Attribution;

@@ -3,8 +3,9 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Tests.Reporting.Html;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Tests.Bands;
+using ScenarioGrid.Tests.Reporting.Html;
 
 namespace ScenarioGrid.Tests.Analysis.Attribution;
 

@@ -7,7 +7,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Tests.Analysis.Refinement;
 
 namespace ScenarioGrid.Tests.Analysis.Convergence;

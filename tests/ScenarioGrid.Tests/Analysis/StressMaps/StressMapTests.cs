@@ -9,9 +9,10 @@ using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Memo;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
 using ScenarioGrid.Tests.Reporting;
@@ -338,9 +339,9 @@ public sealed class StressMapTests
         return (await StressMapper.ComputeAsync(campaign, settings ?? [], simulator, CancellationToken.None)).Map;
     }
 
-    private static IEnumerable<MemoValue> GetSquares(MapPanel map) => map.Rows.SelectMany(row => row.Values.Skip(1));
+    private static IEnumerable<TextValue> GetSquares(MapPanel map) => map.Rows.SelectMany(row => row.Values.Skip(1));
 
-    private static MemoValue GetSquare(MapPanel map, string level) =>
+    private static TextValue GetSquare(MapPanel map, string level) =>
         map.Rows[0].Values[map.Columns.ToList().IndexOf(level) + 1];
 
     private static async Task<MapPanel> DescribeAsync(string limits, string stress, string instance = "")

@@ -6,7 +6,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Models;
-using ScenarioGrid.Reporting.Overview;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
@@ -82,7 +82,7 @@ public sealed class VaultInflowTests : IDisposable
         var data = new ReportData(CampaignRuns.RunAllCells(Load($"{form}, rules: {rules}", stress: "")));
 
         Assert.Equal(expected, data.Cells[0].Limits[0].Verdict);
-        Assert.Equal(asks, RunSummary.Create(data).Findings.Any(note => note.Advice.Contains("reallocatable")));
+        Assert.Equal(asks, data.Summarise().Findings.Any(note => note.Advice.Contains("reallocatable")));
     }
 
     /// <remarks>Every run also checks the conservation of the lender's cash.</remarks>

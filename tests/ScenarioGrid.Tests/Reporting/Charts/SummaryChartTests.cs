@@ -1,8 +1,8 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Html.Sections;
-using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 
@@ -97,7 +97,7 @@ public class SummaryChartTests
 
     private static PlottedSweep Arrange(RunOutcome outcome)
     {
-        var summary = RunSummary.Create(new ReportData(outcome));
+        var summary = new ReportData(outcome).Summarise();
         return new PlottedSweep(summary, summary.Reported!.Configuration);
     }
 }

@@ -7,15 +7,15 @@ namespace ScenarioGrid.Tests.Reporting.Formatting;
 public class FiguresTests
 {
     [Theory]
-    [InlineData(1_962_000, 8e6, "1.96M USD")]
-    [InlineData(999_700, 8e6, "1M USD")]
-    [InlineData(7_999_000, 8e6, "7.999M USD")]
-    [InlineData(8_000_400, 8e6, "8.0004M USD")]
-    [InlineData(8e6, 8e6, "8M USD")]
-    [InlineData(1_234_600, 1_234_500, "1.235M USD")]
-    [InlineData(-53_749, 0, "-53.7k USD")]
-    [InlineData(1e-9, 100, "< 0.01 USD")]
-    [InlineData(1e-9, 0, "1e-9 USD")]
+    [InlineData(1_962_000, 8e6, "$1.96M")]
+    [InlineData(999_700, 8e6, "$1M")]
+    [InlineData(7_999_000, 8e6, "$7.999M")]
+    [InlineData(8_000_400, 8e6, "$8.0004M")]
+    [InlineData(8e6, 8e6, "$8M")]
+    [InlineData(1_234_600, 1_234_500, "$1.235M")]
+    [InlineData(-53_749, 0, "-$53.7k")]
+    [InlineData(1e-9, 100, "< $0.01")]
+    [InlineData(1e-9, 0, "$1e-9")]
     public void An_amount_has_three_digits_unless_its_limit_needs_more(double value, double limit, string expected) =>
         Assert.Equal(expected, Figures.Format(value, Usd.Info, limit));
 
@@ -42,12 +42,12 @@ public class FiguresTests
     public void A_peg_or_a_health_factor_keeps_its_distance_from_one(double value, string expected)
     {
         Assert.Equal(expected, Figures.Format(value, Number.Info));
-        Assert.Equal($"{expected} USD", Figures.FormatPrecise(value, UsdPerToken.Info));
+        Assert.Equal($"${expected}", Figures.FormatPrecise(value, UsdPerToken.Info));
     }
 
     [Fact]
     public void Close_values_get_enough_digits_to_differ() =>
-        Assert.Equal(("2.406M USD", "2.414M USD"), Figures.FormatPair(2_406_000, 2_414_000, Usd.Info));
+        Assert.Equal(("$2.406M", "$2.414M"), Figures.FormatPair(2_406_000, 2_414_000, Usd.Info));
 
     [Theory]
     [InlineData(-0.01, "1 point")]
@@ -68,8 +68,8 @@ public class FiguresTests
     [Fact]
     public void A_flow_of_money_and_its_limit_are_given_per_day()
     {
-        Assert.Equal("20M USD/d", Figures.FormatExact(20e6 / 86_400, UsdPerSecond.Info));
-        Assert.Equal("24M USD/d", Figures.Format(24e6 / 86_400, UsdPerSecond.Info, 20e6 / 86_400));
+        Assert.Equal("$20M/d", Figures.FormatExact(20e6 / 86_400, UsdPerSecond.Info));
+        Assert.Equal("$24M/d", Figures.Format(24e6 / 86_400, UsdPerSecond.Info, 20e6 / 86_400));
     }
 
     [Fact]

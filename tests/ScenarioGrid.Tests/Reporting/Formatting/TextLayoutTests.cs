@@ -23,13 +23,13 @@ public class TextLayoutTests
 
     [Fact]
     public void A_table_without_rows_has_its_headings() =>
-        Assert.Equal(["A  B"], ToPlain(new TextLayout(80).LayOutTable(MemoTable.FromValues(["A", "B"], []))));
+        Assert.Equal(["A  B"], ToPlain(new TextLayout(80).LayOutTable(TextTable.FromValues(["A", "B"], []))));
 
     [Fact]
     public void An_unlimited_width_gives_one_line_per_row()
     {
         var text = new string('x', 500);
-        var table = MemoTable.FromValues(["A", "B"], [["", $"{text}\n{text}"], ["", ""]]);
+        var table = TextTable.FromValues(["A", "B"], [["", $"{text}\n{text}"], ["", ""]]);
 
         Assert.Equal(["A  B", $"   {text} {text}", ""], ToPlain(new TextLayout(int.MaxValue).LayOutTable(table)));
     }
@@ -37,7 +37,7 @@ public class TextLayoutTests
     [Fact]
     public void A_table_loses_no_character_at_any_width()
     {
-        var table = MemoTable.FromValues(["key", "", "amount", "text"], [["a", "", "777 USD", "x7777777777 77 77777"]]);
+        var table = TextTable.FromValues(["key", "", "amount", "text"], [["a", "", "777 USD", "x7777777777 77 77777"]]);
 
         Assert.All(Enumerable.Range(1, 50), width =>
             Assert.Equal(20, string.Concat(new TextLayout(width).LayOutTable(table)).Count(c => c == '7')));

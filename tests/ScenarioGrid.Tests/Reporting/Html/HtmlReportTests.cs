@@ -4,8 +4,8 @@ using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Overview;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Tests.Reporting.Html;
@@ -47,7 +47,7 @@ public partial class HtmlReportTests
 
         var text = Parsed(Page(outcome)).Root!.Value;
 
-        var findings = RunSummary.Create(new ReportData(outcome)).Findings;
+        var findings = new ReportData(outcome).Summarise().Findings;
         Assert.All(findings, finding => Assert.Contains(finding.ToString(), text, StringComparison.Ordinal));
     }
 

@@ -20,10 +20,10 @@ public class PathTimelineTests
         Assert.Equal(
             [
                 "0d 03:00  stress begins: price jump on eth (size -50 %)",
-                "0d 05:00  lender: bad debt 3M USD, most of it by 0d 08:00",
-                "0d 05:00  other: bad debt 3M USD, most of it by 0d 08:00",
+                "0d 05:00  lender: bad debt $3M, most of it by 0d 08:00",
+                "0d 05:00  other: bad debt $3M, most of it by 0d 08:00",
                 "0d 06:00  lender and other: paused for 2 h",
-                "end       bad debt 3M USD, beyond the limit of 2M USD",
+                "end       bad debt $3M, beyond the limit of $2M",
             ],
             Replay(plan).Lines.Where(l => !l.Contains("price of", StringComparison.Ordinal)));
     }
@@ -38,7 +38,7 @@ public class PathTimelineTests
         Assert.False(plan.Campaign.Grid.IsUniform);
         Assert.Contains("0d 06:00  lender and other: paused for 2 h", Replay(plan).Lines);
         Assert.Contains(Replay(plan).Entries, entry => entry.Seconds is >= 5 * 3600 and <= 5.2 * 3600
-            && entry.Text.StartsWith("lender: bad debt 3M USD", StringComparison.Ordinal));
+            && entry.Text.StartsWith("lender: bad debt $3M", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public class PathTimelineTests
     public void An_uneventful_path_is_reported_as_such() => Assert.Equal(
         [
             "     No shock, attack, loss, outage or large price move occurred.",
-            "end  bad debt 0 USD, within the limit of 2M USD",
+            "end  bad debt $0, within the limit of $2M",
         ],
         Replay(Plan("hourlyLoss: 0 USD", "")).Lines);
 
@@ -73,8 +73,8 @@ public class PathTimelineTests
         Assert.Equal("lender", timeline.Fault?.Instance);
         Assert.Equal(
             [
-                "0d 05:00  lender: bad debt 3M USD, most of it by 0d 08:00",
-                "0d 05:00  other: bad debt 3M USD, most of it by 0d 08:00",
+                "0d 05:00  lender: bad debt $3M, most of it by 0d 08:00",
+                "0d 05:00  other: bad debt $3M, most of it by 0d 08:00",
                 "0d 06:00  lender and other: paused for 2 h",
             ],
             timeline.Lines);
@@ -88,7 +88,7 @@ public class PathTimelineTests
 
         // The two extra lines are the note on omitted events and the final result.
         Assert.Equal(PathTimeline.MaxEvents + 2, lines.Count);
-        Assert.Equal(2, lines.Count(l => l.Contains("bad debt 3M USD, most", StringComparison.Ordinal)));
+        Assert.Equal(2, lines.Count(l => l.Contains("bad debt $3M, most", StringComparison.Ordinal)));
         Assert.Matches("^ +[0-9]+ smaller events are omitted$", lines[^2]);
     }
 

@@ -1,0 +1,162 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using System.Text;
+using System.Text.Json;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Network;
+
+namespace ScenarioGrid.Client.Remote;
+
+/// <summary>A connection to the HTTP API of a cluster, which the clients of its services share.</summary>
+/// <remarks>If a silo does not respond, the next call goes to the next URL.</remarks>
+public sealed class HttpTransport : IDisposable
+{
+    private const int MaxResponseBytes = 256 << 20;
+    private const string Yaml = "application/yaml";
+
+    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
+
+    /// <summary>
+    /// The timeout of a request. It is longer than the 10 s after which a silo itself reports a timeout.
+    /// </summary>
+    private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(15);
+
+    private readonly IReadOnlyList<Uri> _urls;
+    private readonly HttpClient _http;
+    private int _currentUrl;
+
+    /// <summary>Creates a connection.</summary>
+    /// <param name="urls">The URLs of one or more silos of the same cluster.</param>
+    /// <param name="token">The bearer token, or null.</param>
+    public HttpTransport(IReadOnlyList<Uri> urls, string? token)
+    {
+        _urls = urls;
+        var handler = HttpHandlers.Create(settings => settings.ConnectTimeout = ConnectTimeout);
+        _http = new HttpClient(handler)
+        {
+            Timeout = Timeout.InfiniteTimeSpan, MaxResponseContentBufferSize = MaxResponseBytes,
+        };
+        if (token is not null)
+        {
+            _http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    internal static string Format(long number) => number.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Formats the parameters that are not null as a query string, which may be empty.</summary>
+    internal static string FormatQuery(params (string Name, object? Value)[] parameters)
+    {
+        var pairs = parameters.Where(parameter => parameter.Value is not null).Select(parameter =>
+            $"{parameter.Name}={Uri.EscapeDataString(FormattableString.Invariant($"{parameter.Value}"))}").ToList();
+        return pairs.Count == 0 ? "" : "?" + string.Join('&', pairs);
+    }
+
+    internal static ByteArrayContent CreateYamlContent(string text)
+    {
+        var body = new ByteArrayContent(Encoding.UTF8.GetBytes(text));
+        body.Headers.ContentType = new MediaTypeHeaderValue(Yaml);
+        return body;
+    }
+
+    /// <summary>Sends a request whose response has no content.</summary>
+    internal Task SendAsync(HttpMethod method, string path) =>
+        SendAsync(method, path, null, _ => Task.FromResult(true));
+
+    /// <summary>Sends a value as JSON, and reads the response as JSON.</summary>
+    internal Task<T> SendJsonAsync<T>(HttpMethod method, string path, object value) =>
+        RequestJsonAsync<T>(method, path, () => JsonContent.Create(value, options: ApiDocuments.Options));
+
+    internal async Task<T> RequestJsonAsync<T>(HttpMethod method, string path, Func<HttpContent>? body = null) =>
+        await SendAsync(method, path, body, async content =>
+            await content.ReadFromJsonAsync<T>(ApiDocuments.Options)
+                ?? throw new JsonException("the response is empty"));
+
+    internal async Task<T> SendAsync<T>(
+        HttpMethod method, string path, Func<HttpContent>? body, Func<HttpContent, Task<T>> read)
+    {
+        var urlIndex = _currentUrl;
+        try
+        {
+            using var request = new HttpRequestMessage(method, new Uri(_urls[urlIndex], path));
+            request.Content = body?.Invoke();
+            var isCampaign = request.Content?.Headers.ContentType?.MediaType == Yaml;
+            if (isCampaign && _urls.Count > 1)
+            {
+                // A frozen silo would otherwise be noticed only after the long timeout, when it is too late to retry.
+                using var limit = new CancellationTokenSource(CallTimeout);
+                using var probe = await _http.GetAsync(new Uri(_urls[urlIndex], "health/live"), limit.Token);
+            }
+
+            using var timeout = new CancellationTokenSource(isCampaign ? BindingTimeout.Value : CallTimeout);
+            using var response = await _http.SendAsync(request, timeout.Token);
+            return response.IsSuccessStatusCode
+                ? await read(response.Content)
+                : throw await CreateErrorAsync(response);
+        }
+        catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
+        {
+            throw new GridException(GridErrorCode.Protocol, $"the response of {_urls[urlIndex].Authority} exceeds "
+                + $"{MaxResponseBytes >> 20} MiB; check that it is a ScenarioGrid cluster");
+        }
+        catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException
+            or LostConnectionException { IsBusy: false })
+        {
+            // Calls may run concurrently. Only the first one to fail advances the client to the next URL.
+            Interlocked.CompareExchange(ref _currentUrl, (urlIndex + 1) % _urls.Count, urlIndex);
+            throw e as LostConnectionException ?? new LostConnectionException(
+                e is OperationCanceledException ? "the request timed out" : e.GetBaseException().Message);
+        }
+        catch (Exception e) when (e is JsonException or FormatException or NotSupportedException)
+        {
+            throw new GridException(
+                GridErrorCode.Protocol,
+                $"{_urls[urlIndex].Authority} does not respond like a ScenarioGrid cluster: {e.Message}");
+        }
+    }
+
+    /// <summary>
+    /// Converts an error response to an exception. Transient errors become a <see cref="LostConnectionException"/>.
+    /// </summary>
+    private static async Task<Exception> CreateErrorAsync(HttpResponseMessage response)
+    {
+        var problem = await ReadProblemAsync(response);
+        var wait = response.Headers.RetryAfter?.Delta;
+        if (problem is not null)
+        {
+            return GridErrorCodeText.Parse(problem.Code) switch
+            {
+                GridErrorCode.StoreDown or GridErrorCode.Timeout =>
+                    new LostConnectionException(problem.Detail, wait: wait),
+                GridErrorCode.RateLimited => new LostConnectionException(problem.Detail, isBusy: true, wait),
+                _ => GridException.FromResponse(problem.Code, problem.Detail),
+            };
+        }
+
+        return response.StatusCode switch
+        {
+            HttpStatusCode.BadGateway or HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout =>
+                new LostConnectionException($"HTTP {(int)response.StatusCode}", wait: wait),
+            HttpStatusCode.Unauthorized => new GridException(GridErrorCode.Unauthenticated, "a token is needed"),
+            _ => new GridException(GridErrorCode.Protocol, $"HTTP {(int)response.StatusCode} from "
+                + $"{response.RequestMessage!.RequestUri!.Authority}, which may not be a ScenarioGrid cluster"),
+        };
+    }
+
+    private static async Task<ProblemDocument?> ReadProblemAsync(HttpResponseMessage response)
+    {
+        try
+        {
+            var problem = await response.Content.ReadFromJsonAsync<ProblemDocument>(ApiDocuments.Options);
+            return problem is { Code.Length: > 0 } ? problem : null;
+        }
+        catch (Exception e) when (e is JsonException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+}

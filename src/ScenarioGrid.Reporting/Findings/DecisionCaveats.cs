@@ -1,0 +1,276 @@
+using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
+using static ScenarioGrid.Reporting.Summary.FindingTopic;
+using static ScenarioGrid.Reporting.Summary.LabelledFinding;
+
+namespace ScenarioGrid.Reporting.Findings;
+
+/// <summary>The findings on how the reported configuration was chosen, and on what remains undecided.</summary>
+internal sealed class DecisionCaveats(
+    ReportData data, RunSummary summary, EvaluatedCell cell, ConfigurationSummary reported)
+{
+    public IEnumerable<LabelledFinding> List() => data.Assessment.IsUnreliable
+        ? []
+        : [.. ExplainStatus(), .. ExplainLimits(), .. ForecastPaths(), .. ListAlternatives(), .. DescribeChange()];
+
+    private IEnumerable<LabelledFinding> ExplainStatus()
+    {
+        if (summary.Limits.Count == 0)
+        {
+            var basis = data.Recommendation?.PrimaryObjective is { } first && summary.Counts.Total > 1
+                ? $"; ranked by {summary.Objectives[first].ShortLabel}"
+                : "";
+            yield return Caveat("no-limits", Open, $"No limits are set, so nothing can fail{basis}");
+        }
+
+        if (summary is { Reported.Role: CellRole.Closest, Limits.Count: > 1 } && reported.Status == RunStatus.Fail)
+        {
+            const string Detail = "The scenario counts before the stress cases.";
+            yield return Caveat("closest", Open, "Closest means the smallest breaches, not the fewest", Detail);
+        }
+
+        if (reported.Reason == CellReason.LowersRisk || (cell.IsRiskReduction && !data.HoldsEveryCheck(cell)))
+        {
+            var basis = cell.Change is { HasOnlyExistingLoans: true } ? "Only existing loans are simulated." : "";
+            yield return Caveat(
+                "lowers-risk", Why, "The proposal lowers the risk, so it need not meet the limits", basis);
+        }
+
+        foreach (var limit in cell.InheritedLimits)
+        {
+            var text = $"{summary.Limits[limit].Label} is breached today, and the proposal adds little or nothing";
+            yield return Caveat("inherited-breach", Why, text, DescribeSource(data.Campaign.Limits[limit].Measure))
+                .About(summary.Limits[limit].Expression, cell.Index);
+        }
+
+        if (data.GetVerdict(cell).Basis == CellReason.NotConfirmed)
+        {
+            const string Detail = "One of many alternatives can pass by chance.";
+            yield return Caveat("not-confirmed", Open, "Fresh paths do not confirm the result", Detail);
+        }
+
+        if (data.Recommendation?.PrimaryObjective is { } primary && summary.Counts.Total > 1
+            && !double.IsFinite(reported.Objectives[primary].Value))
+        {
+            var goal = summary.Objectives[primary];
+            var text = $"{goal.Label} has no finite value, so it did not guide the choice";
+            const string Advice = "Remove the term that never ends, or measure it in a case in which it does.";
+            yield return Caveat("goal-not-finite", Open, text, advice: Advice).About(goal.Name, cell.Index);
+        }
+
+        foreach (var note in TimeStepText.GetWarnings(data.Campaign, data.Assessment))
+        {
+            var topic = TimeStepText.FindReason(data.Assessment) is null ? Warning : Background;
+            yield return Caveat("time-step-differs", topic, DescribeShorterTick(), note.Text, note.Advice);
+        }
+    }
+
+    private string DescribeShorterTick()
+    {
+        var means = (data.Assessment.TimeStep?.Cases ?? []).SelectMany(result => result.Means);
+        if (means.FirstOrDefault(mean => mean.IsMaterial) is not { } moved)
+        {
+            return "A result may depend on the time step";
+        }
+
+        var metric = Metric.Create(data.Campaign, data.Campaign.IndexOfMeasure(moved.Measure), "mean");
+        var (coarse, fine) = Figures.FormatPair(moved.Coarse, moved.Fine, metric.UnitInfo);
+        return Figures.Compact($"A shorter tick moves mean {metric.ShortLabel} from {coarse} to {fine}");
+    }
+
+    /// <summary>Names the part of an inherited loss, such as a price factor, that accounts for most of it.</summary>
+    private string DescribeSource(int measure)
+    {
+        double GetMean(string name) => data.GetValue(cell.Index, name, "mean") ?? 0;
+        var total = data.Campaign.Measures[measure].Name;
+        var parts = data.Campaign.Measures.Where(part => part.Name == $"{total}.{part.Port.Key}");
+        return parts.Where(part => GetMean(part.Name) > GetMean(total) / 2).ToList() is [var source]
+            ? $"That breach comes mostly from {source.Port.Key}, and needs a remedy of its own."
+            : "That breach needs a remedy of its own.";
+    }
+
+    private IEnumerable<LabelledFinding> ExplainLimits()
+    {
+        foreach (var index in summary.TightestFirst)
+        {
+            var limit = summary.Limits[index];
+            if (Explain(limit, data.Campaign.Limits[index], reported.Limits[index]) is { } finding)
+            {
+                yield return finding.About(limit.Expression, cell.Index).With("value", reported.Limits[index].Value);
+            }
+        }
+
+        // The limit that binds is the nearest that holds, or the farthest that is breached.
+        int GetSign(int index) => reported.Limits[index].Mark == Verdict.Fail ? -1 : 1;
+        double GetRoom(int index) => summary.Limits[index].ReachedAt is var (axis, value)
+            ? Math.Abs(value - cell.Settings[axis]) * GetSign(index)
+            : 0;
+        foreach (var limit in summary.TightestFirst.OrderBy(GetRoom).Select(index => summary.Limits[index]))
+        {
+            if (limit.ReachedAt is (var axis, var value) boundary)
+            {
+                var parameter = summary.Parameters[axis];
+                var values = boundary.Describe(parameter);
+                var place = summary.Parameters.Count > 1 ? $"{parameter.Label} {values}" : Prose.Capitalise(values);
+                yield return Caveat("limit-reached", LimitReached, $"{place}: {limit.Label}")
+                    .About(limit.Expression).With("value", value) with { Parent = parameter.Name };
+            }
+        }
+    }
+
+    private LabelledFinding? Explain(Metric limit, LimitSpec spec, Reading reading) => reading switch
+    {
+        { Source: ReadingSource.AfterHorizon, Mark: Verdict.Pass } =>
+            Caveat("later-loss", StillAtRisk, $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon")
+                .With("loss", spec.IsUpper && limit.Unit == "USD" ? reading.Value : null),
+        { IsInfinite: true } when data.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy =>
+            Caveat(
+            "figure-unbounded", Open, $"Nothing bounds the {limit.ShortLabel}", advice: $"{Prose.Capitalise(remedy)}."),
+        { Mark: not Verdict.Undecided } => null,
+        { Value: double.NaN } => Caveat("limit-without-data", Open, $"No path shows the {limit.ShortLabel}"),
+        { Source: ReadingSource.Simulation } when double.IsInfinity(reading.Value) => Caveat(
+            "limit-not-finite", Open, $"{limit.Label} has no finite value",
+            advice: "Remove the term that never ends, or limit it in a case in which it does."),
+        _ when spec.CoversEveryPath() => Caveat(
+            "limit-on-extreme", Open, "No number of paths can confirm a maximum or a minimum",
+            advice: "Limit a percentile instead."),
+        { Value: 0 } => Caveat("rare-loss-possible", Open, "The paths cannot rule out a rare loss"),
+        _ => null,
+    };
+
+    private IEnumerable<LabelledFinding> ForecastPaths()
+    {
+        var judged = data.Assessment.JudgesProposal ? [cell] : data.MainCells;
+        var options = data.Recommendation?.Options.Where(option => option.Kind == OptionKind.Undecided) ?? [];
+        foreach (var open in judged.Where(data.IsInconclusive).Concat(options.Select(option => option.Cell)))
+        {
+            if (PathForecast.Compute(data.Campaign, open, data.Results[open.Index]) is { } paths)
+            {
+                var isJudged = judged.Contains(open);
+                var subject = isJudged ? data.Name(open) : Name(open);
+                var note = MorePathsNote.Create(data.Campaign, paths, subject, data.RunFolder);
+                var topic = isJudged && !open.IsRiskReduction ? Open : Background;
+                var finding = Caveat("more-paths", topic, "Too few paths to decide", advice: note.Text)
+                    .With("paths", paths);
+                return [finding with { Cell = open.Index, Command = note.Command }];
+            }
+        }
+
+        return [];
+    }
+
+    private IEnumerable<LabelledFinding> ListAlternatives()
+    {
+        if (data.Recommendation is not { } choice)
+        {
+            var open = data.Cells.Where(other => !data.HoldsEveryCheck(other) && !data.IsPartlyChecked(other));
+            if (summary.Limits.Count > 0 && open.MinBy(other => (!data.HasBreach(other), other.Margin)) is { } worst
+                && worst.Index != cell.Index)
+            {
+                yield return DescribeOther("worst-circumstance", Warning, worst);
+            }
+
+            yield break;
+        }
+
+        foreach (var option in choice.Options.Where(option => option.Kind == OptionKind.Unconditional))
+        {
+            var text = data.HoldsEveryCheck(option.Cell)
+                ? $"Holds without that condition: {Name(option.Cell)}"
+                : $"Does not need that condition, but is not fully checked: {Name(option.Cell)}";
+            var reason = data.GetVerdict(option.Cell).Reason.ToCode();
+            yield return Caveat("unconditional-alternative", Open, text).About(reason, option.Cell.Index);
+        }
+
+        if (choice is { IsProposal: true } or { Action: RecommendedAction.None })
+        {
+            yield break;
+        }
+
+        // A breach in the sweep needs no explanation. Any other reason is stated once, for its best configuration.
+        var goal = new Goal(data.Frontier.Objectives);
+        bool IsPreferred(EvaluatedCell other) => data.Campaign.SweptCap is { } cap
+            ? other.Settings[cap] > cell.Settings[cap]
+            : goal.IsClearlyBetter(other, cell);
+        var rivals = data.Cells.Where(other => !other.IsStopped && other.Index != data.Current?.Index)
+            .Where(other => data.GetVerdict(other).Reason is not (CellReason.Breach or CellReason.StressCase));
+        var better = rivals.Where(IsPreferred).OrderBy(goal.GetCost);
+        foreach (var other in better.DistinctBy(other => data.GetVerdict(other).Reason))
+        {
+            yield return DescribeOther("passed-over", PassedOver, other);
+        }
+    }
+
+    /// <summary>States the reason of another configuration, with the figure that decides it.</summary>
+    private LabelledFinding DescribeOther(string code, FindingTopic topic, EvaluatedCell other)
+    {
+        var configuration = summary.Configurations.First(candidate => candidate.Cell == other.Index);
+        var objection = (other.HiddenLoss ?? other.FindReason(CaseOutcome.Conditional)) is { } found
+            ? new FindingTemplates(data, summary).Fill(found)
+            : null;
+        var reason = objection?.Text ?? configuration.Reason switch
+        {
+            CellReason.NotChecked => "better objective, not fully checked",
+            CellReason.NotConfirmed => "not confirmed on fresh paths",
+            var known => ReadingText.Describe(known),
+        };
+        double? value = null;
+        if (configuration.BindingLimit is { } index
+            && configuration.Limits[index] is { Mark: Verdict.Fail or Verdict.Undecided } reading)
+        {
+            var limit = summary.Limits[index];
+            var place = SettingLabels.ToLowerCase(ReadingText.NameCase(reading));
+            reason = $"{limit.ShortLabel} {ReadingText.Format(limit, reading).Text}, {place}";
+            value = reading.Value;
+        }
+
+        var objectives = summary.Objectives.Zip(configuration.Objectives, (o, r) => $"{o.Label}: {o.Format(r.Value)}.");
+        var text = $"{Name(other)}: {SettingLabels.ToLowerCase(reason)}";
+        return Caveat(code, topic, text, objectives.FirstOrDefault(""), objection?.Advice ?? "")
+            .About(configuration.Reason.ToCode(), other.Index).With("value", value);
+    }
+
+    private IEnumerable<LabelledFinding> DescribeChange()
+    {
+        var costs = data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index).ToList();
+        if (data.FormatChangeCost(cell) is { } amount)
+        {
+            var owners = data.Campaign.Instances.IntersectBy(costs.Select(cost => cost.Instance), spec => spec.Name);
+            var basis = owners.All(owner => owner.Inputs.Count == 0) ? "The positions are synthetic." : "";
+            var total = costs.Sum(cost => cost.Liquidatable);
+
+            // The simulation may merge accounts, whereas the comparison of the books is exact.
+            var exact = ProposedChange.Find(data)?.Books.Sum(book => book.Comparison.ForcedLiquidations.Debt) ?? 0;
+            if (exact > total && !Axis.IsSame(exact, total))
+            {
+                total = exact;
+                amount = Figures.FormatDollars(exact);
+            }
+
+            var text = $"The change makes {Figures.Compact(amount)} liquidatable at once";
+            yield return Caveat("change-cost", total > 0 ? Warning : Background, text, basis)
+                .With("liquidatable", total);
+        }
+
+        if (data.RecommendsChange && data.Recommendation is { NextStepSettings: { } settings } choice)
+        {
+            var step = choice.NextStep;
+            var status = step is null ? "not simulated" : ReadingText.Describe(data.GetVerdict(step).Reason);
+            var text = $"Step 1 of {choice.StepCount}: {Name(cell with { Settings = settings })} ({status})";
+            var cost = step is null ? null : data.FormatChangeCost(step);
+            yield return Caveat("next-step", Warning, text, cost is null ? "" : $"That step makes {cost} liquidatable.")
+                .About(null, step?.Index).With("steps", choice.StepCount);
+        }
+    }
+
+    private string Name(EvaluatedCell other) => string.Join(", ", ReportData.GetDifferences(other, cell)
+        .Select(axis => $"{summary.Parameters[axis].Label} {summary.Parameters[axis].Quote(other.Settings[axis])}"));
+}

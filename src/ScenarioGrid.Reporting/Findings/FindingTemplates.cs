@@ -1,0 +1,308 @@
+using System.Globalization;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
+using static ScenarioGrid.Reporting.Summary.FindingTopic;
+
+namespace ScenarioGrid.Reporting.Findings;
+
+/// <summary>The template of each <see cref="FindingCode"/>.</summary>
+internal sealed class FindingTemplates(ReportData data, RunSummary summary)
+{
+    private const string AdjustmentRemedy = "Give each adjusted asset a market, an oracle and a venue, and remove "
+        + "settings that no longer apply. For a monitor, then repeat 'monitor add'.";
+
+    private readonly Campaign _campaign = data.Campaign;
+
+    /// <summary>Returns a finding with its topic and its words.</summary>
+    public LabelledFinding Fill(Finding finding)
+    {
+        var filled = DescribeRun(finding) ?? DescribeCheck(finding) ?? DescribeAttack(finding);
+        var isOfToday = finding.Cell is { } cell && cell == summary.Today?.Cell && cell != summary.Reported?.Cell;
+        return filled with
+        {
+            Text = isOfToday ? $"Today: {SettingLabels.ToLowerCase(filled.Text)}" : filled.Text,
+            Code = JsonValues.ToCode(finding.Code),
+            Severity = finding.Severity,
+            Subject = finding.Subject,
+            Parent = finding.Parent,
+            Cell = finding.Cell,
+            Figures = finding.Figures,
+        };
+    }
+
+    /// <summary>Returns a measure with its case as a limit writes it, such as "fund.unpaid in theft".</summary>
+    internal static string? NameAsInLimits(string? measure) => measure?.Replace($"{NamedCase.Separator}", " in ");
+
+    private static string Whole(Finding finding, string figure) =>
+        finding.Figures[figure].ToString("N0", CultureInfo.InvariantCulture);
+
+    private static string Dollars(double? value) => Figures.Compact(Figures.FormatIfKnown(value, Usd.Info));
+
+    private static LabelledFinding FromNote(FindingTopic topic, string text, Note? note) =>
+        new(topic, text, note?.Text ?? "", note?.Advice ?? "");
+
+    private LabelledFinding? DescribeRun(Finding finding) => finding.Code switch
+    {
+        FindingCode.ResultsDisputed =>
+            new(Open, $"Silos disagree on {Whole(finding, "cells")} of the results", "Do not act on this run."),
+        FindingCode.RunUnfinished when data.Outcome.HasLostEvidence =>
+            new(Open, Prose.Capitalise(VerdictText.LostEvidence), Advice: "Compute it with 'scenariogrid resume'."),
+        FindingCode.RunUnfinished => new(
+            Open, $"Unfinished: {Whole(finding, "done")} of {Whole(finding, "cells")} configurations have a result",
+            "The figures are provisional."),
+        FindingCode.CellErrors => DescribeErrors(),
+        FindingCode.CurrentFails => new(Background, "The current configuration fails"),
+        FindingCode.CurrentUndecided => new(Background, "The current configuration is undecided"),
+        FindingCode.NoConfigurationPasses => DescribeFailedSweep(),
+        FindingCode.LimitExceeded => new(Background, $"The scenario breaches {finding.Subject}"),
+        FindingCode.LimitUndecided => new(Background, $"The scenario leaves {finding.Subject} undecided"),
+        FindingCode.StressCaseFailed => new(Background, $"Fails in {data.NameCase(finding.Subject)}"),
+        FindingCode.StressCaseUndecided => new(Background, $"Undecided in {data.NameCase(finding.Subject)}"),
+        FindingCode.ExtraPathsInsufficient => new(
+            Background, $"The budget of {Whole(finding, "budget")} extra paths cannot decide every result",
+            Advice: "A larger extraPaths helps, unless an estimate lies almost on its limit."),
+        FindingCode.ObjectiveNotSupported => new(
+            Warning, $"Too few paths to choose by the {finding.Subject}",
+            Advice: "Raise paths to compare the passing configurations by it."),
+        FindingCode.ConfigurationNotEvaluated => new(
+            NotTested, $"{finding.Subject}",
+            $"Reason: {finding.Parent ?? "too many configurations had already been added to the sweep"}."),
+        FindingCode.LossContribution => DescribeTerm(finding),
+        FindingCode.Draft when _campaign.MissingInputs is [_, ..] missing => new(
+            Open, $"The campaign cannot pass without {Prose.List(missing)}",
+            Advice: "Add that, and delete any \"missing\"."),
+        FindingCode.Draft when _campaign.HasMaterialAdjustment =>
+            new(Open, "The campaign no longer fits its snapshot", Advice: AdjustmentRemedy),
+        FindingCode.Draft => new(
+            Open, "This is a draft with placeholder values",
+            Advice: "Replace the placeholders, then delete \"draft: true\"."),
+        FindingCode.ProposalOmitted => new(Open, "The proposal was not assessed, because sweep.only omits it"),
+        FindingCode.ChangeNotTested => DescribeUntestedChange(finding),
+        FindingCode.CoarseSweep => DescribeSuggestion(finding),
+        FindingCode.NarrowSweep => new(
+            NotTested, $"{FindAxis(finding)?.Label} beyond the swept range", "A better value may lie there."),
+        _ => null,
+    };
+
+    private LabelledFinding? DescribeCheck(Finding finding) => finding.Code switch
+    {
+        FindingCode.HorizonTooShort => new(
+            Open, "The scenario ends before the losses do", Quote(finding, "value"), AdviseHorizon(finding)),
+        FindingCode.BufferExhausted => new(
+            Open, "The limited fund runs out, and no limit covers the rest",
+            $"Mean {NameAsInLimits(finding.Subject)} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}"
+            + $"{Place(finding)}.", $"Add a limit on {NameAsInLimits(finding.Subject)}."),
+        FindingCode.CaseNotLimited => new(
+            Open, $"No limit on a measure applies in {finding.Subject ?? "this campaign"}", Advice: "Add a limit."),
+        FindingCode.LossNotLimited => new(
+            Open, "A loss is limited only in cases without its cause", Advice: $"Add a limit on {finding.Subject}."),
+        FindingCode.ReplayTooShort => new(
+            Open, "Less than a day of the record is replayed", Advice: "Run again with a horizon of weeks."),
+        FindingCode.DataMissing => new(
+            Open, "A limit cannot be tested without recorded data",
+            Advice: $"Name a file in {finding.Subject}, or remove that limit."),
+        FindingCode.NotChecked => new(
+            Open, $"The check \"{finding.Subject}\" has no result", Advice: "Run the campaign with all its checks."),
+        FindingCode.PeakExceedsLimit => new(Open, "A limit holds only because prices recover", Quote(finding, "peak")),
+        FindingCode.HoldsOnlyWhile => DescribeCondition(finding),
+        FindingCode.RouteNotStaged or FindingCode.RouteProfitable => FromNote(
+            Open, $"Holds only if nobody uses the route {finding.Subject} ({Dollars(finding.GetFigure("takes"))})",
+            RouteText.Describe(data, finding)),
+        FindingCode.RouteNotRated => new(
+            NotTested, $"Route \"{finding.Subject}\" of {finding.Parent}",
+            "The annual loss leaves it out, because no rate is known. Only an attack in the scenario tests it."),
+        FindingCode.TimeStepChangesVerdict =>
+            new(Open, "A verdict changes at a shorter time step", Quote(finding, "fineValue"), AdviseTick()),
+        FindingCode.TimeStepNotChecked => new(Open, "The time step could not be checked"),
+        FindingCode.TimeStepUnresolved => new(
+            Warning, $"A shorter time step may breach {finding.Subject}", "The move is within sampling error.",
+            AdviseTick()),
+        FindingCode.TimeStepChangesTactic => new(
+            Open, $"The best tactic of {finding.Subject} meets the limits only at this tick",
+            Advice: $"Run again with a tick of {Prose.Duration(finding.Figures["fineTick"])}."),
+        _ => null,
+    };
+
+    private LabelledFinding DescribeAttack(Finding finding)
+    {
+        var name = $"\"{finding.Subject}\"";
+        var loss = Dollars(-finding.GetFigure("profit"));
+        LabelledFinding Blocked(string text) => FromNote(
+            finding.Severity == FindingSeverity.Info ? Background : Warning, text,
+            BlockedAttackText.GetNote(data, finding));
+        return finding.Code switch
+        {
+            FindingCode.AttackNotTested =>
+                new(Open, $"Attack {name} cannot take effect{Place(finding)}", Advice: AdviseAttack(finding)),
+            FindingCode.TacticBreaksLimit => new(Background, $"A tactic of {name} breaches a limit{Place(finding)}"),
+            FindingCode.TacticUndecided => new(Background, $"A tactic of {name} is undecided{Place(finding)}"),
+            FindingCode.TacticError => new(Open, $"Some tactics of {name} could not be simulated"),
+            FindingCode.TacticRoundsExhausted => new(
+                Open, "Attackers broke one choice after another until the search ended",
+                "Configurations without a search are undecided.", "Narrow the sweep."),
+            FindingCode.GriefingBreaksLimit =>
+                new(StillAtRisk, $"Attack {name} can breach a limit by losing {loss}{Place(finding)}"),
+            FindingCode.LosingTacticExcluded => new(
+                Assumed, $"Attack {name} does not run at a loss",
+                $"The limits{Place(finding)} disregard the tactic in the file. It loses {loss}, which exceeds "
+                + $"{finding.Subject}.maxLoss. Other figures include it."),
+            FindingCode.OnlySuccessLimited => new(
+                Warning, $"The limit on {name} covers its profit, not the victims' loss",
+                Advice: $"Add a limit on {finding.Subject}.victimLoss."),
+            FindingCode.AttackUnprofitable => Blocked($"Attack {name} does not pay as scripted"),
+            FindingCode.AttackOverBudget => Blocked($"Attack {name} needs more than its budget"),
+            FindingCode.AttackOutOfReach => Blocked($"Attack {name} cannot reach its goal"),
+            FindingCode.AttackHiddenByArbitrage => Blocked($"Arbitrage within the tick hides attack {name}"),
+            FindingCode.AttackExceedsHorizon => Blocked($"Attack {name} outlasts the scenario"),
+            FindingCode.AttackWithoutOpportunity => Blocked($"Attack {name} has no opportunity"),
+            _ => throw new ArgumentOutOfRangeException(nameof(finding), finding.Code, "The code has no template."),
+        };
+    }
+
+    private string Place(Finding finding) => finding.Parent is null ? "" : $" in {data.NameCase(finding.Parent)}";
+
+    private Axis? FindAxis(Finding finding) => data.Axes.FirstOrDefault(axis => axis.Name == finding.Subject);
+
+    /// <summary>States one figure of a finding whose subject is a limit.</summary>
+    private string Quote(Finding finding, string figure)
+    {
+        var limit = summary.Limits.First(candidate => candidate.Expression == finding.Subject);
+        var value = limit.Format(finding.GetFigure(figure) ?? double.PositiveInfinity);
+        return $"{limit.Label}: {value} (limit {limit.FormatLimit()}){Place(finding)}.";
+    }
+
+    private string FormatMean(string? measure, double? mean)
+    {
+        var spec = _campaign.Measures.Concat(_campaign.UnstoredMeasures).FirstOrDefault(other => other.Name == measure);
+        return Figures.FormatIfKnown(mean, spec?.Port.Unit ?? Usd.Info);
+    }
+
+    /// <summary>Names a horizon that suffices for all assessed configurations.</summary>
+    private string AdviseHorizon(Finding finding)
+    {
+        var findings = data.GetFindings(FindingCode.HorizonTooShort, FindingCode.AttackNotTested).Append(finding);
+        var seconds = findings.Max(other => other.GetFigure("horizon") ?? 0);
+        return $"Run again with a horizon of {Continuation.FormatHorizon(seconds)}.";
+    }
+
+    private string AdviseAttack(Finding finding)
+    {
+        var causes = data.Assessment.Findings.Where(other => other.Subject == finding.Subject);
+        var remedies = causes.Select(cause => BlockedAttackText.GetNote(data, cause)?.Advice ?? "");
+        var general = $"Give {finding.Subject} the opportunity, time and budget that it needs.";
+        return finding.Figures.ContainsKey("horizon")
+            ? AdviseHorizon(finding)
+            : remedies.FirstOrDefault(remedy => remedy.Length > 0, general);
+    }
+
+    private string AdviseTick() =>
+        data.Assessment.TimeStep is { } check
+            ? $"Run again with {TimeStepText.GetAdvice(_campaign, check)}."
+            : "";
+
+    private LabelledFinding DescribeErrors()
+    {
+        var text = $"{Prose.Count(summary.Counts.Errors, "configuration")} could not be computed";
+        if (data.Frontier.Failed is not [var first, ..])
+        {
+            return new(Open, text);
+        }
+
+        var run = data.RunFolder ?? summary.Provenance.Run;
+        return new(Open, $"{text}: {first.Error?.TrimEnd('.')}", Advice: "Replay the first.")
+        {
+            Command = ShellCommand.Format(["trace", run, "--cell", $"{first.Cell}"]),
+        };
+    }
+
+    private LabelledFinding DescribeFailedSweep()
+    {
+        var all = summary.Configurations;
+        var tested = summary.Counts.Done;
+        if (tested == 1 || data.Assessment.JudgesProposal || summary.Counts.Failing < tested)
+        {
+            return new(Background, "No configuration is shown to meet the limits");
+        }
+
+        var breaches = summary.Limits.Select((_, i) => all.Count(c => c.Limits[i].Mark == Verdict.Fail)).ToList();
+        var among = all.Count < tested ? $" of the {all.Count} closest" : "";
+        var counts = summary.Limits.Zip(breaches, (limit, count) => $"{limit.Label}: breached by {count}{among}.");
+        var advice = breaches.Contains(all.Count) ? "Widen the sweep" : "Try values between and beyond the swept ones";
+        var text = FormattableString.Invariant($"All {tested:N0} tested configurations fail");
+        return new(Open, text, string.Join(' ', counts), $"{advice}, or add other parameters.");
+    }
+
+    private LabelledFinding DescribeTerm(Finding finding)
+    {
+        var mean = FormatMean(finding.Parent, finding.GetFigure("mean"));
+        var today = finding.GetFigure("currentMean") is { } value ? $"Today: {FormatMean(finding.Parent, value)}." : "";
+        var text = $"{NameAsInLimits(finding.Subject)} adds {mean} to the mean of {NameAsInLimits(finding.Parent)}";
+        return new(Background, text, today);
+    }
+
+    private LabelledFinding DescribeCondition(Finding finding)
+    {
+        var cell = finding.Cell is { } index ? data.FindCell(index) : null;
+        return (cell?.WithoutInherited ?? cell)?.Assumptions is { } check
+            ? new(Open, $"Holds {ConditionText.Describe(_campaign, check)}", AssumptionsBlock.Describe(data, check),
+                "Measure what is assumed, or choose safer settings.")
+            : new(Open, $"The limits hold in only some of the {summary.Counts.Total} circumstances");
+    }
+
+    private LabelledFinding DescribeSuggestion(Finding finding)
+    {
+        // A finding omits the value "none", which is not finite.
+        double GetValue(VariedParameter parameter) => finding.GetFigure(parameter.Name) ?? Quantity.None;
+        var preset = summary.Parameters.Select(p => $"{p.Axis.YamlKey}: {p.Axis.FormatValue(GetValue(p))}");
+        var values = Prose.List(summary.Parameters.Select(parameter => parameter.Format(GetValue(parameter))));
+        var gain = Figures.Compact(Figures.Format(Math.Round(finding.Figures["gain"], 2), Fraction.Info));
+        return new(NotTested, $"Coarse sweep: {values} may be {gain} better")
+        {
+            Command = data.GetRunCommand("--set", $"presets.suggested={{{string.Join(", ", preset)}}}"),
+        };
+    }
+
+    private LabelledFinding DescribeUntestedChange(Finding finding)
+    {
+        if (FindAxis(finding) is not { } axis)
+        {
+            return new(Open, "The run has no current configuration that differs from the proposal");
+        }
+
+        var term = axis.Members.First().Setting?.RiskTerm;
+        var source = term is { IsBound: true } && !_campaign.IsFilledCap(axis)
+            ? "Let the run fill the cap"
+            : "Set largestBorrowerDraw, add an attack";
+        var reason = Enum.GetValues<UntestedReason>().First(value => JsonValues.ToCode(value) == finding.Parent);
+        var (problem, remedy) = Explain(reason, source, term?.UsedIf);
+        var changes = data.Reported?.Change?.Untested ?? [];
+        var member = changes.FirstOrDefault(c => c.Axis is { } i && data.Axes[i].Name == axis.Name)?.Member;
+        var subject = ProposedChange.Find(data)?.FindNewMode(axis) is { } mode
+            ? $"mode {mode.Name}"
+            : SettingLabels.ToLowerCase(axis.Label);
+        return new(Open, $"The change of {subject}{(member is null ? "" : $" in {member}")} {problem}", Advice: remedy);
+    }
+
+    private static Note Explain(UntestedReason reason, string sourceOfLoans, string? adaptation) => reason switch
+    {
+        UntestedReason.NewLoans =>
+            new("allows new loans that no limit covers", $"{sourceOfLoans} or limit an exact figure that it raises."),
+        UntestedReason.NoCap => new("leaves no cap to fill", "Test the largest amount that you expect as a cap."),
+        UntestedReason.FixedPositions =>
+            new("allows leverage that the simulated positions do not use", $"Set \"{adaptation}: true\"."),
+        UntestedReason.BoundNotReached =>
+            new("allows more than any simulated case uses", "Add the demand or the attack that reaches the bound."),
+        UntestedReason.AnnualLoss =>
+            new("raises the annual loss, but no limit shows it", "Limit annualLoss, or stage the theft that it eases."),
+        UntestedReason.Interest =>
+            new("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps."),
+        _ => new("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out."),
+    };
+}

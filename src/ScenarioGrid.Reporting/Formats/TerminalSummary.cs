@@ -1,0 +1,192 @@
+using ScenarioGrid.Reporting.Findings;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
+
+namespace ScenarioGrid.Reporting.Formats;
+
+/// <summary>The layout of a summary for a terminal, either on one screen or in full.</summary>
+/// <param name="data">The run.</param>
+public sealed class TerminalSummary(ReportData data)
+{
+    /// <summary>The width of the first screen. Only a command can exceed it, because it must stay whole.</summary>
+    public const int Width = 80;
+
+    /// <summary>The height of the first screen.</summary>
+    public const int Height = 24;
+
+    private const int LabelWidth = 15;
+    private const int BarWidth = 10;
+    private const int All = int.MaxValue;
+
+    /// <summary>The sizes that are tried in turn until the screen fits. Limits and stresses are cut last.</summary>
+    private static readonly Budget[] Budgets =
+    [
+        new(Findings: All, Objectives: All), new(Findings: 3, Objectives: 4), new(Findings: 2, Objectives: 3),
+        new(Findings: 2, Objectives: 2, HasGaps: false), new(Findings: 1, Objectives: 2, HasGaps: false),
+        new(Findings: 1, Objectives: 1, HasGaps: false), new(Findings: 1, Objectives: 1, HasGaps: false, Topics: 3),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 2),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 2, Limits: 8, Stresses: 4),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 1, Limits: 4, Stresses: 2),
+    ];
+
+    private readonly SummaryScreen _screen = new(data.Summarise());
+    private readonly TextLayout _layout = new(Width);
+
+    /// <summary>Returns the first screen. It counts whatever it leaves out.</summary>
+    public IReadOnlyList<StyledText> LayOutSummary()
+    {
+        var lines = Budgets.Select(LayOut).FirstOrDefault(screen => screen.Count < Height) ?? LayOut(Budgets[^1]);
+        var run = _screen.Summary.Provenance.Run;
+        var command = ShellCommand.Format(["show", data.RunFolder ?? run, "--details"]);
+        command = command.Length <= Width - LabelWidth ? command : ShellCommand.Format(["show", run, "--details"]);
+        var label = lines.Count < Height ? "Details" : "Continued in";
+        return [.. lines.Take(Height - 1), CreateLabel(label) + command];
+    }
+
+    /// <summary>Returns everything. A table that is too wide continues below, and loses no column.</summary>
+    public IReadOnlyList<StyledText> LayOutDetails(int width)
+    {
+        var layout = new TextLayout(Math.Max(width, Width));
+        var evidence = new EvidenceBlocks(data);
+        List<StyledText> lines = [.. LayOutHead(All), .. LayOut(_screen.Checks, All)];
+        TextBlock[] blocks = [SummaryTables.Limits(_screen), .. evidence.Specification(), .. evidence.Exposure()];
+        foreach (var block in blocks.Concat(evidence.Appendix(_screen.Summary)).Where(block => !block.IsEmpty))
+        {
+            lines.AddRange("", StyledText.Bold(JoinLines(block.Title)));
+            foreach (var table in block.Tables)
+            {
+                TextColumn[] columns = [.. table.Columns.Select(column => column with { IsOptional = false })];
+                lines.AddRange(layout.LayOutParagraph("", JoinLines(table.Caption ?? "")));
+                lines.AddRange(layout.LayOutTable(table with { Columns = columns, KeyColumns = 1 }));
+            }
+
+            lines.AddRange(block.Notes.SelectMany(note => LayOut(note, layout)));
+        }
+
+        return lines;
+    }
+
+    private static StyledText CreateLabel(string text) => StyledText.Faint($"{JoinLines(text)} ".PadRight(LabelWidth));
+
+    /// <summary>Replaces white space with single spaces, so that text from a campaign cannot start a line.</summary>
+    private static string JoinLines(string text) => string.Join(' ', Prose.GetWords(text));
+
+    private static IEnumerable<StyledText> LayOut(TextNote note, TextLayout layout)
+    {
+        var lines = layout.LayOutParagraph(CreateLabel(note.Label), JoinLines(note.Text));
+        var label = CreateLabel(note.Text.Length == 0 ? note.Label : "");
+        return note.Command is null ? lines : lines.Append(label + note.Command.ReplaceLineEndings(" "));
+    }
+
+    private static string DrawBar(MetricRow row) => row.Reported.Share is { } share and not double.NaN
+        && row.Reported is not { IsPartial: true, Headroom: >= 0 }
+        ? new string('━', (int)(Math.Clamp(share, 0, 1) * BarWidth)).PadRight(BarWidth, '·')
+        : "";
+
+    private List<StyledText> LayOut(Budget budget)
+    {
+        StyledText[] gap = budget.HasGaps && _screen.Rows.Count > 0 ? [""] : [];
+        List<StyledText> lines = [.. LayOutHead(budget.Stresses), .. gap, .. LayOutTable(budget), .. gap];
+        var stressed = _screen.Rows.Where(row => row.Readings.Any(reading =>
+            reading is { StressCase: not null } or { Source: not (ReadingSource.Simulation or ReadingSource.Exact) }));
+        var cases = stressed.GroupBy(row => row.Case, row => row.Metric.ShortLabel)
+            .Select(alike => $"{alike.Key}: {string.Join(", ", alike.Distinct())}");
+        lines.AddRange(LayOut(new LabelledRow("Worst case", [.. cases]), budget.Findings));
+        var topics = _screen.Findings;
+        lines.AddRange(topics.Take(budget.Topics).SelectMany(row => LayOut(row, budget.Findings)));
+        var counts = topics.Skip(budget.Topics).Select(row => $"{row.Label} ({row.Items.Count})");
+        lines.AddRange(LayOut(new LabelledRow("In the details", [.. counts])));
+        if (_screen.Next is { } next)
+        {
+            lines.AddRange(LayOut(new TextNote("Next", next.Advice) { Command = next.Command }, _layout));
+        }
+
+        return [.. lines, .. LayOut(_screen.Checks, Math.Max(2, budget.Findings))];
+    }
+
+    private List<StyledText> LayOutHead(int maxLines)
+    {
+        var badges = _screen.Badges.Select(badge => badge with { Text = $"{badge.Text.ToUpperInvariant()}  " });
+        var status = StyledText.Concat(badges.Select(StyledText.From));
+        var values = new LabelledRow(_screen.Action, [.. _screen.Headline.Select(value => value.ToString())]);
+        var rows = _screen.Scenario.Prepend(values).SelectMany(row => LayOut(row, maxLines));
+        return [.. _layout.LayOutParagraph(status, StyledText.Faint(_screen.Scope)), .. rows];
+    }
+
+    private List<StyledText> LayOutTable(Budget budget)
+    {
+        var byLimit = _screen.Rows.ToLookup(row => row.Metric.Limit is not null);
+        MetricRow[] rows = [.. byLimit[true].Take(budget.Limits), .. byLimit[false].Take(budget.Objectives)];
+        var table = new TableBuilder<MetricRow>(rows);
+        
+        // Beside a limit under stress, an objective would otherwise seem to contradict it.
+        var isStressed =
+            rows.Any(row => row.Reported is { StressCase: not null } or { Source: > ReadingSource.Tactic });
+        bool IsMilder(Metric metric) => isStressed && metric is { Limit: null, IsExact: false };
+        table.AddText("Measure", row => row.Metric.Label + (IsMilder(row.Metric) ? " (scenario)" : ""));
+        foreach (var (index, column) in _screen.Summary.Columns.Index())
+        {
+            var heading = new TextColumn(ReadingText.GetLabel(column.Role), IsNumeric: true);
+            table.Add(heading, row => ReadingText.Format(row.Metric, row.Readings[index]));
+        }
+
+        table.AddFigures("Limit", row => row.Metric.FormatLimit());
+        table.AddFigures("Used", row => row.Used);
+        table.AddText("", DrawBar, isOptional: true);
+        var lines = table.Build().Select(AddSettings).SelectMany(_layout.LayOutTable).ToList();
+        var omitted = _screen.Rows.Count - rows.Length;
+        return omitted == 0 ? lines : [.. lines, StyledText.Faint($"+{Prose.Count(omitted, "more row")}")];
+    }
+
+    /// <summary>Adds a first row with the values of the parameter along which the columns differ.</summary>
+    private TextTable AddSettings(TextTable table)
+    {
+        var summary = _screen.Summary;
+        if (summary.Reported?.Parameter is not { } axis)
+        {
+            return table;
+        }
+
+        var parameter = summary.Parameters[axis];
+        var values = summary.Columns.Select(column => parameter.Format(column.Configuration.Settings[axis]));
+        var blanks = Enumerable.Repeat("", table.Columns.Count - summary.Columns.Count - 1);
+        return table with { Rows = [new TextRow([parameter.Label, .. values, .. blanks]), .. table.Rows] };
+    }
+
+    /// <summary>Lays out as many whole items as fit into some lines, and at least one.</summary>
+    private List<StyledText> LayOut(LabelledRow row, int maxLines)
+    {
+        var lines = LayOut(row);
+        var allowed = Math.Max(maxLines, LayOut(row.Take(1)).Count);
+        for (var count = Math.Min(row.Items.Count - 1, Height); lines.Count > allowed; count--)
+        {
+            lines = LayOut(row.Take(count));
+        }
+
+        return lines;
+    }
+
+    private List<StyledText> LayOut(LabelledRow row)
+    {
+        var separator = StyledText.Faint(" · ");
+        List<StyledText> lines = [];
+        foreach (var item in row.Items.Select(item => StyledText.From(item with { Text = JoinLines(item.Text) })))
+        {
+            if (lines.Count > 0 && lines[^1].Length + separator.Length + item.Length <= Width)
+            {
+                lines[^1] += separator + item;
+            }
+            else
+            {
+                lines.AddRange(_layout.LayOutParagraph(CreateLabel(lines.Count == 0 ? row.Label : ""), item));
+            }
+        }
+
+        return lines;
+    }
+
+    /// <summary>The lines for each topic and each case, and the rows for objectives, topics and limits.</summary>
+    private sealed record Budget(
+        int Findings, int Objectives, bool HasGaps = true, int Topics = All, int Limits = All, int Stresses = All);
+}

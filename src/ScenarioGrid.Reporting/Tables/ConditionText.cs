@@ -1,0 +1,67 @@
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+
+namespace ScenarioGrid.Reporting.Tables;
+
+/// <summary>Phrases for a configuration that meets its limits only at some values of the assumed inputs.</summary>
+public static class ConditionText
+{
+    /// <summary>The significant digits of a break-even value, which is only approximate.</summary>
+    private const int Digits = 2;
+
+    /// <summary>Returns, for example, "while pool refill time is below about 100 s (assumed: 60 s)".</summary>
+    public static string Describe(Campaign campaign, AssumptionCheck check)
+    {
+        if (check.Condition is not var (input, breakEven))
+        {
+            return "at the stated values only";
+        }
+
+        if (breakEven is null)
+        {
+            return $"unless {Name(campaign, input)} and other assumptions are worse together";
+        }
+
+        var rest = check.Condition.Partner is { } partner
+            ? $"and {DescribeSafeSide(campaign, partner)}"
+            : $"(assumed: {Format(campaign, input, input.Value)})";
+        return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
+    }
+
+    /// <summary>Returns the label of an input, such as "Pool refill time".</summary>
+    internal static string GetLabel(Campaign campaign, AssumedRange input) =>
+        SettingLabels.Get(campaign, [.. input.Owners], input.Parameter, FindParameter(campaign, input));
+
+    internal static string Format(Campaign campaign, AssumedRange input, double value) =>
+        Figures.FormatInput(FindParameter(campaign, input), value, Math.Max(value, input.Value));
+
+    internal static ParameterInfo FindParameter(Campaign campaign, AssumedRange input) =>
+        campaign.Assumptions.FirstOrDefault(axis => axis.Sets(input.Key))?.Setting
+        ?? new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
+
+    private static string Name(Campaign campaign, AssumedRange input) =>
+        SettingLabels.ToLowerCase(GetLabel(campaign, input));
+
+    private static string DescribeSafeSide(Campaign campaign, PassCondition condition)
+    {
+        var input = condition.Input;
+        var value = condition.BreakEven!.Value;
+        if (FindParameter(campaign, input).Unit is null || !double.IsFinite(input.High))
+        {
+            return $"{Name(campaign, input)} is not {Format(campaign, input, value)}";
+        }
+
+        // Rounding must not move the value far towards the stated one, or past it.
+        var rounded = Enumerable.Range(Digits, 3).Select(digits => QuantityFormat.Rounded(value, digits))
+            .FirstOrDefault(near => Math.Abs(near - value) < Math.Abs(input.Value - value) / 4, value);
+        var side = value switch
+        {
+            _ when value > input.Value => "below",
+            _ when input.Value < 0 => "milder than",
+            _ => "above",
+        };
+        return $"{Name(campaign, input)} is {side} about {Format(campaign, input, rounded)}";
+    }
+}

@@ -1,0 +1,111 @@
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Tables;
+
+/// <summary>The tables that render a <see cref="RunSummary"/>.</summary>
+public static class SummaryTables
+{
+    internal const int MaxConfigurations = 25;
+
+    /// <summary>Returns the table of the first screen, with intervals as text.</summary>
+    public static TextBlock Limits(SummaryScreen screen)
+    {
+        var table = new TableBuilder<MetricRow>(screen.Rows);
+        table.AddText("Measure", row => row.Metric.Label);
+        table.AddText("Goal", row => ReadingText.GetLabel(row.Metric.Goal));
+        foreach (var (column, heading) in screen.Headings.Index())
+        {
+            table.Add(new(heading, IsNumeric: true), row => ReadingText.Format(row.Metric, row.Readings[column]));
+        }
+
+        table.AddFigures("Limit", row => row.Metric.FormatLimit());
+        table.AddFigures("Used", row => row.Used);
+        table.AddFigures("95% interval", row => row.Metric.FormatInterval(row.Reported));
+        table.AddText("Figure from", row => row.Case);
+        return new TextBlock("limits", "Limits and objectives", table.Build(), []);
+    }
+
+    /// <summary>Returns the compared configurations, the presets and then those that come closest to passing.</summary>
+    public static TextBlock Configurations(RunSummary summary)
+    {
+        var roles = summary.Columns.ToDictionary(column => column.Cell, column => ReadingText.GetLabel(column.Role));
+        var ranked = summary.Configurations.Where(c => c.Error is null && summary.Counts.Total > 1)
+            .OrderByDescending(c => (roles.ContainsKey(c.Cell), c.Name is not null, c.OnFrontier))
+            .ThenByDescending(c => c.BindingLimit is { } limit ? c.Limits[limit].Slack : default);
+        var shown = ranked.Take(MaxConfigurations).OrderBy(c => c.Cell).ToList();
+        var table = new TableBuilder<ConfigurationSummary>(shown);
+        table.AddText("Configuration", c => $"{c.Cell} {roles.GetValueOrDefault(c.Cell) ?? c.Name}".TrimEnd());
+        foreach (var (axis, parameter) in summary.Parameters.Index())
+        {
+            table.AddFigures(parameter.Label, c => parameter.Format(c.Settings[axis]));
+        }
+
+        foreach (var index in summary.TightestFirst)
+        {
+            var limit = summary.Limits[index];
+            table.Add(new TextColumn(limit.Label, IsNumeric: true), c => ReadingText.Format(limit, c.Limits[index]));
+        }
+
+        foreach (var (index, objective) in summary.Objectives.Index())
+        {
+            table.AddFigures(
+                $"Objective: {objective.Label}", c => ReadingText.FormatValue(objective, c.Objectives[index]));
+        }
+
+        table.Add(new TextColumn("Status"), c => VerdictWords.FromReason(c.Reason).ToTextValue());
+        var hasCounts = shown.Count > 0 && summary.Limits.Count > 0;
+        var counts = CountByStatus(summary);
+        var tally = new TextNote(counts.Label, string.Join(' ', counts.Items.Select(count => $"{count.Text}.")));
+        var title = $"Configurations ({shown.Count} of {summary.Counts.Total})";
+        return new TextBlock("configurations", title, table.Build(c => c.Cell), hasCounts ? [tally] : []);
+    }
+
+    /// <summary>Returns the number of configurations with each status. The numbers add up to the total.</summary>
+    public static LabelledRow CountByStatus(RunSummary summary)
+    {
+        static TextValue Format(string label, long count) => FormattableString.Invariant($"{label}: {count:N0}");
+        var counts = summary.Counts;
+        var others = counts.Total - counts.Passing - counts.NotChecked - counts.Undecided - counts.Failing;
+        TextValue[] items =
+        [
+            Format("Pass", counts.Passing), Format("Hold so far", counts.NotChecked),
+            Format("Undecided", counts.Undecided), Format("Fail", counts.Failing),
+        ];
+        return new LabelledRow("Counts", others > 0 ? [.. items, Format("Other", others)] : items);
+    }
+
+    /// <summary>Returns each limit in each case, for today's and the reported configuration.</summary>
+    public static TextBlock Cases(RunSummary summary)
+    {
+        var columns = summary.Columns.Where(column => column.Configuration.LimitsByCase.Count > 0).ToList();
+        var rows = from limit in summary.TightestFirst
+                   from column in columns
+                   from reading in column.Configuration.LimitsByCase[limit]
+                   select (Limit: limit, Case: ReadingText.NameCase(reading));
+        TextValue Format(ComparedColumn column, int limit, string name)
+        {
+            var readings = column.Configuration.LimitsByCase[limit].Where(r => ReadingText.NameCase(r) == name);
+            return readings.MinBy(r => r.Slack) is { } worst ? ReadingText.Format(summary.Limits[limit], worst) : "";
+        }
+
+        var table = new TableBuilder<(int Limit, string Case)>(rows.Distinct());
+        table.AddText("Measure", row => summary.Limits[row.Limit].Label);
+        table.AddText("Figure from", row => row.Case);
+        foreach (var column in columns)
+        {
+            table.Add(
+                new(ReadingText.GetLabel(column.Role), IsNumeric: true), row => Format(column, row.Limit, row.Case));
+        }
+
+        return new TextBlock("cases", "Limits by case", table.Build(), []);
+    }
+
+    /// <summary>Returns every finding in full.</summary>
+    public static TextBlock Findings(RunSummary summary)
+    {
+        var notes = summary.Findings.Select(finding =>
+            new TextNote(ReadingText.GetLabel(finding.Topic), finding.ToString()) { Command = finding.Command });
+        return new TextBlock("findings", "Findings", [], [.. notes.Distinct()]);
+    }
+}
