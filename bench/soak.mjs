@@ -22,10 +22,10 @@ const commandLine = join(root, 'src/ScenarioGrid.Cli/bin/Release/net10.0/Scenari
 const newPlugin = join(root, 'tests/ScenarioGrid.TestPlugin/bin/Release/net10.0/ScenarioGrid.TestPlugin.dll');
 // The peak of the last quarter may exceed that of the quarter before it by these factors. Running decisions add keys.
 const maxGrowth = { siloMiB: 1.04, storeMiB: 1.04, storeKeys: 1.15 };
-// The quotas and the cache of recordings are small, so that they fill in the first minutes.
+// The quotas are small, so that they fill in the first minutes.
 const settings = {
   workers: 4, 'tokens-file': 'tokens', 'retention-days': 0.002, 'min-interval-seconds': 5,
-  'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1, 'sharing-megabytes': 8,
+  'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1,
 };
 // The heap limit (768 MiB) and the number of malloc arenas are those of the supplied containers.
 const variables = { DOTNET_GCHeapHardLimit: '30000000', MALLOC_ARENA_MAX: '2', SCENARIOGRID_PLUGINS: sleeperPlugin };

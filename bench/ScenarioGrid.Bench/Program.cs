@@ -12,7 +12,6 @@ return args switch
     ["reference", .. var rest] => ReferenceRun.Run(rest),
     ["cells", .. var rest] => EmptyCells.Run(rest),
     ["survival", .. var rest] => SurvivalRun.Run(rest),
-    ["sharing", _, ..] => SharingGain.Run(args[1..]),
     ["critical-path", var file, .. var workers] =>
         CriticalPath.Run(file, workers is [] ? [1, 64] : Array.ConvertAll(workers, int.Parse)),
     ["search", var folder] => SearchCheck.Run(folder),
@@ -33,7 +32,6 @@ static int Usage()
                bench tail FILE [--cell N] [--seeds N]                                     test stratified sampling
                bench survival RUN_FOLDER... [--paths N] [--cases N] [--tactics N] [--seed N]
                                                                                           test recommendations
-               bench sharing FILE... [--paths N] [--cells N] [--megabytes N] [--decide]   compare with no sharing
                bench critical-path FILE [WORKERS...]                                      bound the speed-up
                bench search RUN_FOLDER                                                    compare search with full run
                bench book [--accounts N] [--rows N]                                       load and reduce a book

@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis;
@@ -11,10 +10,4 @@ public sealed record CampaignRunOptions
 
     /// <summary>The number of paths that are stepped together: a multiple of 8 between 8 and 65,536.</summary>
     public int BlockPaths { get; init; } = ScenarioPlan.DefaultBlockPaths;
-
-    /// <summary>
-    /// The memory in bytes for the recordings through which cases share identical work. With 0, nothing is shared. The
-    /// default is an eighth of the available memory, and at most 1 GiB.
-    /// </summary>
-    public long SharingBytes { get; init; } = RecordingStore.DefaultCapacity;
 }

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -54,12 +53,11 @@ public static class CampaignRunner
         }
 
         var counter = new ProgressCounter(plan.Cells.Count, progress);
-        var recordings = new RecordingStore(options.SharingBytes);
-        var sweep = new LocalWorkers(plan, workers, counter.Add) { Recordings = recordings };
+        var sweep = new LocalWorkers(plan, workers, counter.Add);
         var results = await sweep.RunAsync(cancellationToken).ConfigureAwait(false);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         var decision = SweepDecision.Create(campaign, results);
-        var cases = new LocalCaseRunner(campaign, parallel) { Recordings = recordings, Rate = sweep.Rate };
+        var cases = new LocalCaseRunner(campaign, parallel) { Rate = sweep.Rate };
         var evidence = decision.GatherEvidence(cases, cell => results[cell], forReport: false, cancellationToken);
         return new CampaignResult(decision, evidence, CellResult.Hash(results), swept: results);
     }
@@ -69,11 +67,6 @@ public static class CampaignRunner
         if (options.Workers < 1)
         {
             throw new ArgumentException("Workers must be at least 1.", nameof(options));
-        }
-
-        if (options.SharingBytes < 0)
-        {
-            throw new ArgumentException("SharingBytes must not be negative.", nameof(options));
         }
 
         if (!ScenarioPlan.IsValidBlockSize(options.BlockPaths))

@@ -14,7 +14,6 @@ using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Hosting.Settings;
 using ScenarioGrid.Import.Rpc;
@@ -61,15 +60,6 @@ internal static class ConsoleApp
             return ExitCode.Ok;
         }
 
-        // These commands must work with invalid settings and plug-ins.
-        var needsSettings = parsed.CommandResult.Command.Name is not (DoctorCommand.Name or HelpCommand.Name);
-        var sharingMegabytes = Environment.GetEnvironmentVariable(RecordingStore.EnvironmentVariable);
-        if (needsSettings && RecordingStore.Shared.Configure(sharingMegabytes) is { } problem)
-        {
-            Terminal.WriteError(problem);
-            return ExitCode.Usage;
-        }
-
         using var stop = new CancellationTokenSource();
         void Stop(PosixSignalContext signal)
         {
@@ -83,7 +73,9 @@ internal static class ConsoleApp
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
         try
         {
-            var plugins = needsSettings ? PluginOption.GetPaths(parsed) : [];
+            // These commands must work with invalid plug-ins.
+            var needsPlugins = parsed.CommandResult.Command.Name is not (DoctorCommand.Name or HelpCommand.Name);
+            var plugins = needsPlugins ? PluginOption.GetPaths(parsed) : [];
             var configuration = new CommandContext(PluginOption.LoadCatalog(plugins))
             {
                 EnableDefaultExceptionHandler = false,

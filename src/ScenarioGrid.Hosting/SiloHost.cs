@@ -10,7 +10,6 @@ using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Storage;
 using ScenarioGrid.Engine.Network;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.Hosting;
@@ -77,7 +76,6 @@ internal static class SiloHost
         var authProbe = new RedisAuthProbe(options);
         builder.Services.AddSingleton<IJobStore>(
             new RedisStore(redis, $"sg:{settings.ServiceId}:{settings.ClusterId}:", authProbe));
-        RecordingStore.Shared.Capacity = settings.SharingBytes;
         builder.Services.AddSingleton(settings.Limits);
         builder.Services.AddSingleton(settings);
         builder.Services.AddHostedService<RetentionService>();

@@ -58,7 +58,6 @@ public class ArchitectureTests
     [Theory]
     [InlineData("Campaigns")]
     [InlineData("Cases")]
-    [InlineData("Sharing")]
     [InlineData("Simulation")]
     [InlineData("Statistics")]
     [InlineData("TimeSteps")]

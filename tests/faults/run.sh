@@ -79,12 +79,6 @@ watchdog=$!
 require_tools
 require_namespaces
 require_binaries
-# The recordings get the room that they have on a silo with 1 GB, for which the bounds on memory are stated.
-export SCENARIOGRID_SHARING_MEGABYTES=96
-# A bound on the throughput assumes that all cells take equally long, which replayed work does not.
-[ "$rate_bound" = - ] || SCENARIOGRID_SHARING_MEGABYTES=0
-# With replayed work, a small campaign would end before these cases have injected their faults.
-case $case_id in F02 | F06 | F12 | F18 | F19 | F22 | F27 | F28 | F29) SCENARIOGRID_SHARING_MEGABYTES=0 ;; esac
 write_reference_campaign
 [ -z "${FAULTS_ENOUGH_SECONDS:-}" ] || shorten_reference_campaign "$FAULTS_ENOUGH_SECONDS"
 create_operator_token

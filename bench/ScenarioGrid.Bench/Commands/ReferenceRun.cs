@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Hosting;
@@ -28,8 +27,6 @@ public static class ReferenceRun
             text += "\nsweep:\n  vaults.copy: {from: 1, to: " + workers + ", steps: " + workers + "}\n";
         }
 
-        // The warm-up and the cells repeat the same paths, and all of them must be computed.
-        RecordingStore.Shared.Capacity = 0;
         var plan = new ScenarioPlan(ReferenceCampaign.Read(text), block);
         var (result, wall, cpu) = args.Contains("--bare") ? TimeBareLoop(plan) : TimeGrains(plan, workers);
         var steps = (double)plan.Campaign.Paths * plan.Cells.Count * plan.Campaign.Ticks;

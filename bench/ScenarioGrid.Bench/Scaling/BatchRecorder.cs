@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Coordination;
@@ -20,7 +19,6 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
     private const int CoordinatorCores = 4;
 
     private readonly ScenarioPlan _plan = new(campaign);
-    private readonly RecordingStore _recordings = new(RecordingStore.DefaultCapacity);
     private readonly Dictionary<long, IReadOnlyList<StressCasePaths>> _sweptPaths = [];
     private readonly ThreadClock _clock = new();
     private readonly List<RecordedBatch> _batches = [];
@@ -114,8 +112,8 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
         return result;
     }
 
-    private CellRunner CreateRunner(ScenarioPlan plan, long cell, IPathValueCache? paths) =>
-        new(plan, ScenarioFactory.CreateInstances(plan), [cell], paths) { Recordings = _recordings };
+    private static CellRunner CreateRunner(ScenarioPlan plan, long cell, IPathValueCache? paths) =>
+        new(plan, ScenarioFactory.CreateInstances(plan), [cell], paths);
 
     private void RecordCoordinator() =>
         _batches.Add(RecordedBatch.Create(CoordinatorStep, [_clock.Lap()], workers: 1) with { Tasks = 0 });

@@ -1,6 +1,5 @@
 using System.Runtime;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -31,7 +30,6 @@ internal sealed class PilotRun
     private readonly ScenarioPlan _plan;
     private readonly Instance[] _instances;
     private readonly List<CellResult> _results = [];
-    private readonly List<(double Seconds, double PathTicks)> _timings = [];
 
     /// <summary>Warms up the code of a campaign and runs the cells.</summary>
     public PilotRun(Campaign campaign)
@@ -42,7 +40,7 @@ internal sealed class PilotRun
         _instances = ScenarioFactory.CreateInstances(_plan);
         var (seconds, pathTicks) = WarmUp();
         RunCells();
-        CompilationSeconds = Math.Max(0, seconds - pathTicks * FirstRate);
+        CompilationSeconds = Math.Max(0, seconds - pathTicks * Rate);
     }
 
     /// <summary>The results of the cells that were finished in time. There may be none.</summary>
@@ -51,18 +49,10 @@ internal sealed class PilotRun
     /// <summary>The CPU seconds that compiling and running unoptimised code add to a run.</summary>
     public double CompilationSeconds { get; }
 
-    /// <summary>The CPU seconds for one tick of one path, if nothing can be shared with other cells.</summary>
-    public double FirstRate => GetRate(_timings.Take(1));
-
-    /// <summary>The mean CPU seconds for one tick of one path in the sweep, whose cells share work.</summary>
-    public double SweepRate => _timings.Count == 1
-        ? FirstRate
-        : (FirstRate + (_plan.Cells.Count - 1) * GetRate(_timings.Skip(1))) / _plan.Cells.Count;
+    /// <summary>The mean CPU seconds for one tick of one path.</summary>
+    public double Rate { get; private set; }
 
     private static double CpuSeconds => Environment.CpuUsage.TotalTime.TotalSeconds;
-
-    private static double GetRate(IEnumerable<(double Seconds, double PathTicks)> timings) =>
-        timings.Sum(timing => timing.Seconds) / Math.Max(1, timings.Sum(timing => timing.PathTicks));
 
     private static void Advance(CellRunner runner, ScenarioPlan plan) =>
         runner.Advance(CellRunner.GetTimeSliceSize(plan) / 64);
@@ -100,23 +90,20 @@ internal sealed class PilotRun
 
     private void RunCells()
     {
-        var recordings = new RecordingStore(RecordingStore.Shared.Capacity);
-
-        // The first cell that can share work compiles further code, which must not be timed as simulation.
-        Advance(new CellRunner(_plan, _instances, [SelectCell(0)]) { Recordings = new(recordings.Capacity) }, _plan);
         var start = CpuSeconds;
+        var pathTicks = 0L;
         foreach (var cell in Enumerable.Range(0, MaxCells).Select(SelectCell).Distinct())
         {
-            var runner = new CellRunner(_plan, _instances, [cell]) { Recordings = recordings };
-            var cellStart = CpuSeconds;
+            var runner = new CellRunner(_plan, _instances, [cell]);
             while (!runner.IsDone && CpuSeconds - start < MaxSeconds)
             {
                 Advance(runner, _plan);
             }
 
-            _timings.Add((CpuSeconds - cellStart, runner.PathTicks));
+            pathTicks += runner.PathTicks;
+            Rate = (CpuSeconds - start) / Math.Max(1, pathTicks);
             _results.AddRange(runner.TakeResults());
-            var sweepSeconds = SweepRate * _plan.Cells.Count * _campaign.Paths * _campaign.Ticks
+            var sweepSeconds = Rate * _plan.Cells.Count * _campaign.Paths * _campaign.Ticks
                 * (1 + _plan.Campaign.StressCases.All.Count);
             if (CpuSeconds - start >= Math.Clamp(ShareOfSweep * sweepSeconds, MinSeconds, MaxSeconds))
             {

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Analysis.Forecasting;
 
 /// <summary>The predicted time of a whole run on cores like those of this machine.</summary>
 /// <remarks>
-/// A <see cref="PilotRun"/> measures the time of a tick, the gain from sharing, and the share of the cells that fail.
+/// A <see cref="PilotRun"/> measures the time of a tick and the share of the cells that fail.
 /// The work after the sweep follows from its budgets.
 /// </remarks>
 public sealed class RunForecast
@@ -56,25 +56,20 @@ public sealed class RunForecast
     /// <summary>Creates the forecast from the measurements of a pilot run.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="pilot">The results of some cells on their first paths.</param>
-    /// <param name="firstRate">The CPU seconds for a path-tick that shares no work.</param>
-    /// <param name="sweepRate">The mean CPU seconds for a path-tick of the sweep.</param>
-    internal RunForecast(Campaign campaign, IReadOnlyList<CellResult> pilot, double firstRate, double sweepRate)
+    /// <param name="rate">The CPU seconds for one tick of one path.</param>
+    internal RunForecast(Campaign campaign, IReadOnlyList<CellResult> pilot, double rate)
     {
         var (swept, exhaustive) = CountPaths(campaign, pilot);
-        SecondsPerPathTick = sweepRate;
-        SweepPathTicks = swept * campaign.Ticks;
-
-        // Cells that start at the same time cannot share work.
-        _sweep = new ForecastStage(SweepSeconds, firstRate * campaign.Ticks * CountSerialPaths(campaign));
-
-        // The cases after the sweep differ from the cells in other inputs, so they share less work.
-        var checkRate = (firstRate + sweepRate) / 2;
+        var secondsPerPath = rate * campaign.Ticks;
         var timeStep = TimeStepChecker.EstimatePathTicks(campaign, exhaustive);
+        SecondsPerPathTick = rate;
+        SweepPathTicks = swept * campaign.Ticks;
+        _sweep = new ForecastStage(SweepSeconds, secondsPerPath * CountSerialPaths(campaign));
         _checks =
         [
-            .. PredictDecision(campaign, exhaustive, checkRate * campaign.Ticks),
-            new(firstRate * timeStep.Total, firstRate * timeStep.Longest),
-            PredictReruns(campaign, firstRate * campaign.Ticks),
+            .. PredictDecision(campaign, exhaustive, secondsPerPath),
+            new(rate * timeStep.Total, rate * timeStep.Longest),
+            PredictReruns(campaign, secondsPerPath),
         ];
     }
 
@@ -113,7 +108,7 @@ public sealed class RunForecast
         var pilot = new PilotRun(campaign);
         var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
         var silo = SingleThreadCellSource.IsSuitable(campaign, cells) ? 0 : SiloSeconds;
-        return new RunForecast(campaign, pilot.Results, pilot.FirstRate, pilot.SweepRate)
+        return new RunForecast(campaign, pilot.Results, pilot.Rate)
         {
             FixedSeconds = StartAndReportSeconds + silo + pilot.CompilationSeconds,
         };

@@ -80,10 +80,7 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// </summary>
     public bool KeepsPathValues { get; init; }
 
-    /// <summary>
-    /// True to return only <see cref="CellResult.PathValues"/>, for one of many small cases with distinct seeds. Such a
-    /// case neither records nor replays instances.
-    /// </summary>
+    /// <summary>True to return only <see cref="CellResult.PathValues"/>, for one of many small cases.</summary>
     public bool OmitsEstimates { get; init; }
 
     /// <summary>The values to return from one block of <see cref="Paths"/> paths, or null for statistics.</summary>

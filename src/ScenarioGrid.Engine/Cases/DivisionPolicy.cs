@@ -61,7 +61,7 @@ public sealed record DivisionPolicy(double MinSeconds)
         for (var halvings = 1; halvings <= MaxHalvings; halvings++)
         {
             var target = Math.ScaleB(longest, -halvings);
-            var finer = Array.ConvertAll(cases, size => GetRangePaths(size, rate, target, workers));
+            var finer = Array.ConvertAll(cases, size => GetRangePaths(size, rate, target));
             var tasks = ListTasks(cases, finer, rate);
             var seconds = EstimateSeconds(tasks, workers);
             if (seconds < (1 - MinGain) * bestSeconds)
@@ -95,7 +95,7 @@ public sealed record DivisionPolicy(double MinSeconds)
     }
 
     /// <summary>Returns the size of the ranges of a case that take about a target time.</summary>
-    private int GetRangePaths(CaseSize size, double rate, double target, int workers)
+    private int GetRangePaths(CaseSize size, double rate, double target)
     {
         var seconds = rate * size.Ticks * size.Paths.Count;
         if (!size.IsDivisible || seconds <= Math.Max(MinSeconds, target))
@@ -103,9 +103,8 @@ public sealed record DivisionPolicy(double MinSeconds)
             return size.DefaultRangePaths;
         }
 
-        // Narrow blocks replay nothing that ordinary ones have recorded, which a second worker cannot make up for.
         var paths = (int)Math.Ceiling(size.Paths.Count * (target / seconds));
-        var aligned = paths < BlockPaths && workers > 2
+        var aligned = paths < BlockPaths
             ? Math.Max(Vec.MaxWidth, (int)BitOperations.RoundUpToPowerOf2((uint)paths))
             : (paths + BlockPaths - 1) / BlockPaths * BlockPaths;
         return Math.Min(aligned, size.MaxRangePaths);

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -12,9 +11,6 @@ namespace ScenarioGrid.Engine.Cases;
 /// <param name="options">The number of workers and the cancellation token.</param>
 public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) : DividingRunner(campaign)
 {
-    /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
-    public RecordingStore? Recordings { get; init; } = RecordingStore.Shared;
-
     /// <summary>Receives the path-ticks of each finished task, on any thread. It may be null.</summary>
     public Action<long>? CountPathTicks { get; init; }
 
@@ -37,7 +33,7 @@ public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) 
         {
             var start = Stopwatch.GetTimestamp();
             var plan = CaseSimulator.CreatePlan(Campaign, tasks[index], BlockPaths);
-            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Recordings = Recordings };
+            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
             var result = runner.RunToEnd(options.CancellationToken)[0];
             Rate.Add(Stopwatch.GetElapsedTime(start).TotalSeconds, runner.PathTicks);
             CountPathTicks?.Invoke(runner.PathTicks);

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -15,9 +14,6 @@ namespace ScenarioGrid.Engine.Cases;
 /// <param name="report">Receives the new results and path-ticks after each time slice, on any thread.</param>
 public sealed class LocalWorkers(ScenarioPlan plan, int workers, Action<IReadOnlyList<CellResult>, long> report)
 {
-    /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
-    public RecordingStore? Recordings { get; init; }
-
     /// <summary>The choice of the cells to divide.</summary>
     public DivisionPolicy Policy { get; init; } = DivisionPolicy.Default;
 
@@ -48,7 +44,7 @@ public sealed class LocalWorkers(ScenarioPlan plan, int workers, Action<IReadOnl
     /// <summary>Returns the result of a cell, or null if it should be divided.</summary>
     private async Task<CellResult?> TryRunWholeAsync(long cell, Instance[] instances, CancellationToken stop)
     {
-        var runner = new CellRunner(plan, instances, [cell]) { Recordings = Recordings };
+        var runner = new CellRunner(plan, instances, [cell]);
         var mayDivide = 2 * plan.Cells.Count <= workers;
         while (true)
         {
@@ -80,7 +76,6 @@ public sealed class LocalWorkers(ScenarioPlan plan, int workers, Action<IReadOnl
     {
         var runner = new LocalCaseRunner(plan.Campaign, options)
         {
-            Recordings = Recordings,
             Policy = Policy,
             Rate = Rate,
             BlockPaths = plan.BlockPaths,

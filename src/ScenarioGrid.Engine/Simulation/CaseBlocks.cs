@@ -1,5 +1,3 @@
-using ScenarioGrid.Engine.Sharing;
-
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The same block of paths in every named case of a campaign. All cases advance together.</summary>
@@ -30,21 +28,14 @@ internal sealed class CaseBlocks(ScenarioPlan plan, ScenarioBlock[] blocks)
         int? casePaths = null) => Create(plan, instances, (own, ownInstances) => ScenarioFactory.StartBlock(
             own, settings, ownInstances, blockIndex, last?.All[own.NamedCase!.Value], casePaths));
 
-    /// <summary>Lets blocks that have just started skip the work that nothing reads, or that is recorded.</summary>
-    /// <param name="recordings">The store through which cases share identical work, or null.</param>
+    /// <summary>Lets blocks that have just started skip the work that nothing reads.</summary>
     /// <param name="isStressCase">True if only the objectives and limits are measured, whatever the plan says.</param>
-    public void Share(RecordingStore? recordings, bool isStressCase)
+    public void SkipUnreadOutputs(bool isStressCase)
     {
         foreach (var block in blocks)
         {
             block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
             block.MarkReadOutputs();
-            block.Share(plan.OmitsEstimates ? null : recordings);
-        }
-
-        if (plan.OmitsEstimates)
-        {
-            recordings?.CountUnrepeated(plan.Campaign.Name, plan.Campaign.Instances.Select(spec => spec.Name));
         }
     }
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -54,9 +53,6 @@ public sealed class CellRunner
         var paths = plan.Campaign.Paths - plan.FirstSimulatedPath;
         _values = [.. Enumerable.Range(0, columns).Select(_ => new double[paths])];
     }
-
-    /// <summary>The store through which cases share identical work, or null to compute everything.</summary>
-    public RecordingStore? Recordings { get; init; }
 
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
@@ -207,7 +203,7 @@ public sealed class CellRunner
 
         _blockIndex = next;
         _block = CaseBlocks.Start(_plan, _stressCases.Settings, _instances, next, _block, _stressCases.Paths);
-        _block.Share(Recordings, isStressCase: _stressCases.Settings.Length > _plan.Cells.Axes.Count);
+        _block.SkipUnreadOutputs(isStressCase: _stressCases.Settings.Length > _plan.Cells.Axes.Count);
     }
 
     private void EndCase(bool hasMore)

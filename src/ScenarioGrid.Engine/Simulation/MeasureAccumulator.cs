@@ -51,9 +51,6 @@ internal sealed class MeasureAccumulator
         _latest = [.. _worst];
     }
 
-    /// <summary>True if a weight, event or episode is a lane that shares the memory of another instance.</summary>
-    public bool ReadsOtherInstances => _ongoing?.IsBorrowed == true || _events.Any(e => e.Lane.IsBorrowed);
-
     /// <summary>Sets <see cref="Lane.IsRead"/> on the lanes that the measure depends on.</summary>
     public void MarkLanesAsRead()
     {

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -28,10 +27,6 @@ public sealed class ScenarioBlock
     private readonly double[] _settings;
     private readonly MeasureAccumulator?[] _measures;
     private TickTime _time;
-    private SharedBlock? _lastShared;
-
-    /// <summary>The sharing of the current block of paths, or null if it is not shared.</summary>
-    private SharedBlock? _shared;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
@@ -101,18 +96,12 @@ public sealed class ScenarioBlock
 
     internal IReadOnlyList<Instance> Instances => _instances;
 
-    internal ShockSchedule Shocks => _shocks;
-
-    /// <summary>The outputs that are copied at the start of each tick, with their copies.</summary>
-    internal IEnumerable<(Lane Original, Lane Copy)> DelayedLanes => _delays.Select(d => (d.Original, d.Copied));
-
     /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
     /// <exception cref="ScenarioFaultException">An instance rejects its initial inputs.</exception>
     public void Start(int firstPath)
     {
         FirstPath = firstPath;
         TicksDone = 0;
-        _shared = null;
 
         foreach (var instance in _instances)
         {
@@ -200,27 +189,6 @@ public sealed class ScenarioBlock
         }
     }
 
-    /// <summary>
-    /// Lets the current block of paths replay instances from earlier cases and record them for later ones. Call this
-    /// after <see cref="Start"/>, once all properties are set. Only the measures may then be read, after the last tick.
-    /// </summary>
-    /// <param name="store">The store of recordings, or null to step every instance.</param>
-    /// <exception cref="InvalidOperationException">A tick has already been simulated.</exception>
-    public void Share(RecordingStore? store)
-    {
-        if (TicksDone > 0)
-        {
-            throw new InvalidOperationException("A block can be shared only before its first tick.");
-        }
-
-        if (store is { Capacity: > 0 } && SharedBlock.Supports(_plan) && Substeps is null && AfterTick is null)
-        {
-            _shared = _lastShared?.Store == store ? _lastShared : new SharedBlock(_plan, _settings, this, store);
-            _lastShared = _shared;
-            _shared.Start();
-        }
-    }
-
     /// <summary>Simulates the given number of ticks.</summary>
     /// <exception cref="ScenarioFaultException">A lane is not finite, or an asset is not conserved.</exception>
     public void Run(int ticks)
@@ -232,20 +200,8 @@ public sealed class ScenarioBlock
 
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
         {
-            if (_shared is { IsActive: true })
-            {
-                _shared.Step(TicksDone);
-                CheckFinite(_shared.Stepped);
-                continue;
-            }
-
             StepAll(TicksDone);
             CheckFinite(_instances);
-        }
-
-        if (ticks > 0 && TicksDone == _plan.Campaign.Ticks)
-        {
-            _shared?.Complete();
         }
     }
 
@@ -280,12 +236,6 @@ public sealed class ScenarioBlock
     /// <summary>Writes one measure, which must not be a sum of other measures.</summary>
     internal void Read(int measure, Span<double> paths)
     {
-        if (_shared?.FindReplayedValues(measure) is { } replayed)
-        {
-            replayed.AsSpan(0, paths.Length).CopyTo(paths);
-            return;
-        }
-
         var accumulator = GetAccumulator(measure);
         accumulator.Read(paths);
         if (accumulator.FindFault(paths, CellPathCount - FirstPath) is >= 0 and var path)
@@ -300,7 +250,7 @@ public sealed class ScenarioBlock
     internal MeasureAccumulator GetAccumulator(int measure) => _measures[measure]!;
 
     /// <summary>Returns false for a measure that <see cref="MeasuresOnlyCriteria"/> excludes.</summary>
-    internal bool IsNeeded(int measure) => !MeasuresOnlyCriteria || _plan.IsUsedByCriteria[measure];
+    private bool IsNeeded(int measure) => !MeasuresOnlyCriteria || _plan.IsUsedByCriteria[measure];
 
     private static MeasureAccumulator CreateAccumulator(
         MeasureSpec measure, Instance[] instances, (int Instance, int Item) at)
@@ -389,9 +339,6 @@ public sealed class ScenarioBlock
         Substeps?.Step(clock, _shocks, _factors, _inboxes);
     }
 
-    /// <summary>Draws the markets' correlated random numbers for a tick.</summary>
-    internal void DrawFactors(int index) => _factors.Draw(CreateTick(0, index));
-
     /// <summary>Performs the action of a phase on one instance.</summary>
     internal void Advance(PhaseAction action, int instance, int index)
     {
@@ -468,7 +415,7 @@ public sealed class ScenarioBlock
         TicksDone++;
     }
 
-    internal Tick CreateTick(int instance, int index)
+    private Tick CreateTick(int instance, int index)
     {
         if (_time.Index != index)
         {
@@ -485,7 +432,7 @@ public sealed class ScenarioBlock
     /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the
     /// tick.
     /// </summary>
-    internal Lane GetSourceLane(Wire wire)
+    private Lane GetSourceLane(Wire wire)
     {
         var lane = LaneAt(wire.From);
         if (!wire.Delayed)

@@ -50,8 +50,6 @@ public sealed class ShockSchedule
         _inputs.AddRange(withoutShocks.Select(p => new ShockedInput(p, [])).ToArray());
     }
 
-    private ShockSchedule(IEnumerable<ShockedInput> inputs) => _inputs.AddRange(inputs);
-
     /// <summary>Returns the total random delay of an onset, in seconds, for the paths of one vector.</summary>
     public static Vec DrawDelay(IReadOnlyList<RandomDelay> jitters, in Tick tick, int i)
     {
@@ -74,10 +72,6 @@ public sealed class ShockSchedule
             input.Apply(tick);
         }
     }
-
-    /// <summary>Returns the part of the schedule that sets the stress inputs of one instance.</summary>
-    internal ShockSchedule Select(Instance instance) =>
-        new(_inputs.Where(input => instance.AllLanes.Contains(input.Input)));
 
     private sealed class ShockedInput(Lane input, Entry[] entries)
     {

@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -37,10 +36,7 @@ public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, W
         List<CellResult> results = [.. known];
         var cells = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
         var missing = plan.Campaign.FirstCells.Concat(cells).Except(results.ConvertAll(result => result.Cell));
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues)
-        {
-            Recordings = RecordingStore.Shared,
-        };
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues);
         while (!runner.IsDone)
         {
             var counted = runner.FinishedPathTicks;

@@ -2,7 +2,7 @@ namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The work of one phase of a run.</summary>
 /// <param name="Name">The name of the phase, such as "sweep" or "tactics".</param>
-/// <param name="PathTicks">The ticks of all paths of its finished tasks, including those replayed from others.</param>
+/// <param name="PathTicks">The ticks of all paths of its finished tasks.</param>
 /// <param name="CpuSeconds">The CPU time of the process or, on a cluster, the total duration of the tasks.</param>
 public sealed record PhaseWork(string Name, long PathTicks, double CpuSeconds);
 

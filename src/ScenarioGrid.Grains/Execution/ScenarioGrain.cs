@@ -2,7 +2,6 @@ using Orleans.GrainDirectory;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 
@@ -93,10 +92,7 @@ internal sealed class ScenarioGrain(
         // A local run keeps the paths in its folder.
         _paths = assignment.KeepsPaths && pathValues is null ? new PathCollector() : null;
         var pathCache = _reference!.Case is null ? pathValues ?? _paths : null;
-        return new CellRunner(_plan, _instances, assignment.Cells, pathCache)
-        {
-            Recordings = assignment.IsVerification ? null : RecordingStore.Shared,
-        };
+        return new CellRunner(_plan, _instances, assignment.Cells, pathCache);
     }
 
     /// <summary>Runs one time slice on a compute thread, and returns its duration in seconds.</summary>

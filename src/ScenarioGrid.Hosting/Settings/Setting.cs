@@ -1,6 +1,5 @@
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Engine.Sharing;
 
 namespace ScenarioGrid.Hosting.Settings;
 
@@ -69,11 +68,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting TimeSliceTimeoutSeconds { get; } = new(
         "time-slice-timeout-seconds", "60", "time after which a worker thread is considered stuck and is replaced");
 
-    public static Setting SharingMegabytes { get; } = new(
-        "sharing-megabytes", null,
-        "MiB for sharing work between configurations; 0: off; default: 1/8 of memory, at most 1024",
-        RecordingStore.EnvironmentVariable);
-
     public static Setting RetentionDays { get; } = new(
         "retention-days", "30", "days for which the results of an ended campaign are kept; 0: no limit");
 
@@ -139,7 +133,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
-        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, SharingMegabytes, Plugin, ConnectionsFile,
+        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
         EvaluationMinutes, ImportCache,
     ];

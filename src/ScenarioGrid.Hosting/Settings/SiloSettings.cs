@@ -5,7 +5,6 @@ using System.Net.Sockets;
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Settings;
@@ -58,9 +57,6 @@ internal sealed record SiloSettings
     /// </summary>
     public TimeSpan TimeSliceTimeout { get; init; }
 
-    /// <summary>The capacity in bytes of the recordings through which cells share work. Zero turns it off.</summary>
-    public long SharingBytes { get; init; } = RecordingStore.DefaultCapacity;
-
     /// <summary>The time for which the results of an ended campaign are kept. Zero means no limit.</summary>
     public TimeSpan Retention { get; init; }
 
@@ -108,9 +104,6 @@ internal sealed record SiloSettings
             Workers = source.GetText(Setting.Workers) is null
                 ? Environment.ProcessorCount : ParseInteger(source, Setting.Workers, 1, 1024),
             TimeSliceTimeout = TimeSpan.FromSeconds(ParseInteger(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400)),
-            SharingBytes = source.GetText(Setting.SharingMegabytes) is null
-                ? RecordingStore.DefaultCapacity
-                : (long)ParseInteger(source, Setting.SharingMegabytes, 0, RecordingStore.MaxMegabytes) << 20,
             Retention = ParseRetention(source),
             Limits = new AdmissionLimits(
                 ParseInteger(source, Setting.CampaignsPerOwner, 1, 1_000_000),

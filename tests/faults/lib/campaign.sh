@@ -19,7 +19,7 @@ shorten_reference_campaign() {
   jq -e ".attempts[0].seconds >= $1" "$reference_manifest" >/dev/null || write_reference_campaign
 }
 
-# Sets $reference_manifest to the manifest of a fault-free, single-process run without sharing. It is cached per build
+# Sets $reference_manifest to the manifest of a fault-free, single-process run. It is cached per build
 # and campaign file.
 run_reference() {
   local key folder=${TMPDIR:-/tmp}/scenariogrid-faults-$(id -u)
@@ -27,8 +27,7 @@ run_reference() {
   reference_manifest=$folder/$key.json
   mkdir -p "$folder"
   if ! [ -s "$reference_manifest" ]; then
-    SCENARIOGRID_SHARING_MEGABYTES=0 \
-      dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/$key" >"$work/baseline.log" 2>&1 ||
+    dotnet "$cli_dll" run "$work/reference.yaml" --id baseline --runs "$work/$key" >"$work/baseline.log" 2>&1 ||
       abort "the single-process run failed: $(tail -n 2 "$work/baseline.log")"
     cp "$work/$key/baseline/manifest.json" "$reference_manifest"
   fi

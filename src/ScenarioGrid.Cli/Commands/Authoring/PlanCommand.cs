@@ -5,7 +5,6 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Tables;
@@ -87,9 +86,7 @@ internal static class PlanCommand
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per configuration, in blocks of {plan.BlockPaths}"));
         terminal.WriteItem("time grid  ", campaign.Grid.Describe());
         Terminal.WriteLine($"scenario   {ValidateCommand.CountParts(campaign)}");
-        terminal.WriteItem("memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program "
-            + $"and up to {FormatBytes(RecordingStore.Shared.Capacity)} for shared work "
-            + $"({RecordingStore.EnvironmentVariable})");
+        terminal.WriteItem("memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program");
         terminal.WriteItem("CPU time   ", DescribeCpuTime(cost));
         terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(workers))} on {cores}");
         terminal.WriteItem("workers    ", DescribeUsefulWorkers(cost));

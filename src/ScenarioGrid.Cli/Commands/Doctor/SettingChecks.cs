@@ -6,7 +6,6 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Hosting.Settings;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Reporting.Formatting;
@@ -139,10 +138,6 @@ internal static class SettingChecks
         else if (name.EndsWith("_FILE", StringComparison.Ordinal))
         {
             _ = ClusterSecrets.GetSecretPath(name);
-        }
-        else if (name == RecordingStore.EnvironmentVariable && RecordingStore.Shared.Configure(value) is { } problem)
-        {
-            throw new CommandException(ExitCode.Usage, problem);
         }
     }
 }

@@ -80,10 +80,7 @@ internal static class VerifyCommand
             MaxDegreeOfParallelism = Environment.ProcessorCount,
             CancellationToken = stop,
         };
-        var runner = new LocalCaseRunner(folder.Campaign, options)
-        {
-            Recordings = null, Rate = folder.Manifest.GetSweepRate(),
-        };
+        var runner = new LocalCaseRunner(folder.Campaign, options) { Rate = folder.Manifest.GetSweepRate() };
         var computed = folder.Digest.Decision.GatherEvidence(
             runner, cell => folder.Find(cell)!, forReport: stored.Reruns is not null, stop);
         return DecisionFormat.Write(computed, hash).AsSpan().SequenceEqual(DecisionFormat.Write(stored, hash));

@@ -34,7 +34,6 @@ public partial class DoctorCommandTests
         {
             ["SCENARIOGRID_RUNS"] = SmallRun.File,
             ["SCENARIOGRID_PLUGINS"] = "missing.dll",
-            ["SCENARIOGRID_SHARING_MEGABYTES"] = "many",
             ["SCENARIOGRID_TOKN"] = Secret,
             ["SCENARIOGRID_TOKEN"] = Secret,
             ["SCENARIOGRID_TOKEN_FILE"] = Secret,
@@ -45,8 +44,7 @@ public partial class DoctorCommandTests
         using var child = CliProcess.StartWith(variables, "doctor", "-o", "json");
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Failed);
 
-        Assert.Equal(
-            ["runs-folder", "plugins", "variables", "variables", "variables", "cluster"], FindChecks(ended, "failed"));
+        Assert.Equal(["runs-folder", "plugins", "variables", "variables", "cluster"], FindChecks(ended, "failed"));
         Assert.Contains("to SCENARIOGRID_TOKEN.", ended.Out, StringComparison.Ordinal);
         Assert.DoesNotContain(Secret, ended.Out + ended.Error, StringComparison.Ordinal);
     }

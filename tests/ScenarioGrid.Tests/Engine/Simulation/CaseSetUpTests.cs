@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
@@ -76,30 +75,14 @@ public sealed class CaseSetUpTests
     }
 
     [Fact]
-    public void A_case_without_estimates_has_the_same_path_values_and_records_nothing()
+    public void A_case_without_estimates_has_the_same_path_values()
     {
-        var store = new RecordingStore(1 << 28) { RecordsEverything = true };
-        var runner = new LocalCaseRunner(Swept, new ParallelOptions()) { Recordings = store };
+        var runner = new LocalCaseRunner(Swept, new ParallelOptions());
         var result = runner.Run([Draw with { OmitsEstimates = true }])[0];
 
         Assert.Equal(RunWithNewComponents(Swept, Draw).PathValues, result.PathValues);
         Assert.Contains(result.PathValues[0], value => value > 0);
         Assert.Empty(result.Estimates);
-        Assert.Equal(default, store.Counts);
-    }
-
-    [Fact]
-    public void Cases_without_estimates_end_the_recording_of_earlier_repetitions()
-    {
-        var store = new RecordingStore(1 << 28);
-        var rate = store.History.GetRate(Swept.Name, "eth");
-        rate.Add(isRepetition: true);
-        var options = new ParallelOptions { MaxDegreeOfParallelism = 1 };
-        var runner = new LocalCaseRunner(Swept, options) { Recordings = store };
-
-        Assert.True(rate.IsWorthRecording);
-        runner.Run([.. Enumerable.Repeat(Draw with { OmitsEstimates = true }, 6)]);
-        Assert.False(rate.IsWorthRecording);
     }
 
     [Fact]

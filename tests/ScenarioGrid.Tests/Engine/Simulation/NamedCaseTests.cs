@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
@@ -77,14 +76,12 @@ public class NamedCaseTests
     }
 
     [Fact]
-    public void Results_depend_neither_on_the_block_size_nor_on_sharing()
+    public void Results_do_not_depend_on_the_block_size()
     {
         var campaign = TestCampaigns.Parse(Text + "uncertainties: {rush.multiple: [130], keys.at: [2h]}");
         var small = new ScenarioPlan(campaign, blockPaths: 24);
-        var store = new RecordingStore(1 << 26) { RecordsEverything = true };
-        var runner = new CellRunner(small, ScenarioFactory.CreateInstances(small), [0]) { Recordings = store };
 
-        Assert.Equal(CellResult.Hash(CellRunner.Run(new ScenarioPlan(campaign))), CellResult.Hash(runner.RunToEnd()));
+        Assert.Equal(CellResult.Hash(CellRunner.Run(new ScenarioPlan(campaign))), CellResult.Hash(CellRunner.Run(small)));
     }
 
     [Fact]

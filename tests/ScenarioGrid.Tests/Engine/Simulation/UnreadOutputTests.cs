@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Sharing;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -43,7 +42,7 @@ public sealed class UnreadOutputTests
     {
         var plan = new ScenarioPlan(Exchange) { MeasuresOnlyCriteria = measuresOnlyCriteria };
         var instances = ScenarioFactory.CreateInstances(plan);
-        CaseBlocks.Start(plan, [], instances, blockIndex: 0, last: null).Share(recordings: null, isStressCase: false);
+        CaseBlocks.Start(plan, [], instances, blockIndex: 0, last: null).SkipUnreadOutputs(isStressCase: false);
         bool IsRead(string name, string port) => instances.Single(i => i.Name == name).Port(port)[0].IsRead;
 
         Assert.Equal(!measuresOnlyCriteria, IsRead("exchange", "falseLiquidations"));
@@ -60,16 +59,5 @@ public sealed class UnreadOutputTests
         Assert.Contains(full.PathValues[0], liquidated => liquidated > 0);
         Assert.Equal(full.PathValues, reduced.PathValues);
         Assert.Equal(full.Residuals, reduced.Residuals);
-    }
-
-    [Fact]
-    public void A_recording_has_the_measures_that_its_own_case_does_not_read()
-    {
-        var store = new RecordingStore(1 << 28) { RecordsEverything = true };
-        var runner = new LocalCaseRunner(Exchange, new ParallelOptions()) { Recordings = store };
-        runner.Run([Full with { MeasuresOnlyCriteria = true }]);
-
-        Assert.Equal(CaseSimulator.Run(Exchange, Full).ToBytes(), runner.Run([Full])[0].ToBytes());
-        Assert.Equal(Exchange.Instances.Count, store.Counts.Replayed);
     }
 }
