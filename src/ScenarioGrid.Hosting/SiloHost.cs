@@ -10,6 +10,7 @@ using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Storage;
 using ScenarioGrid.Engine.Network;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.Hosting;
@@ -143,7 +144,7 @@ internal static class SiloHost
         silo.Configure<SiloMessagingOptions>(o =>
         {
             o.ResponseTimeout = TimeSpan.FromSeconds(10);
-            o.MaxMessageBodySize = 8 * 1024 * 1024;
+            o.MaxMessageBodySize = MessageSize.MaxBytes;
         });
         return silo;
     }

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests;
@@ -43,11 +44,13 @@ public class MainExampleTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public async Task The_rounds_of_a_reverse_stress_test_fit_a_campaign_of_almost_the_largest_size()
     {
         var small = TestCampaigns.ReadCase("gate/controls/theft-and-busy-day")
             + "uncertainties: {rush.multiple: [130], bridge.responseTime: [1h]}\n";
-        var padding = string.Concat(Enumerable.Repeat(new string('#', 99) + "\n", 2610));
+        var padding = new string('#', SpecText.MaxBytes - 1150) + "\n";
         var rounds = 0;
         RoundRunner run = (campaign, cells, _) =>
         {

@@ -22,8 +22,9 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
         var campaign = results.Campaign;
         var wired = plan.WiringVariants.ResolveCampaign(campaign, plan.Cells.Settings(cell.Index));
         var unused = UnusedAlternatives.Find(plan, cell.Index);
+        var outside = Enumerable.Range(0, wired.Instances.Count).Where(i => IsOutsideVenue(wired, i)).ToHashSet();
         bool IsOfSystem(MeasureSpec measure) => measure is { IsSum: false, Slot: null }
-            && !unused.Contains(campaign.Instances[measure.Instance].Name) && !IsOutsideVenue(wired, measure.Instance);
+            && !unused.Contains(campaign.Instances[measure.Instance].Name) && !outside.Contains(measure.Instance);
 
         var measures = campaign.Measures.Index().Where(measure => IsOfSystem(measure.Item));
         var losses = measures.Select(measure => Evaluate(wired, results, cell, measure.Index)).OfType<UncoveredLoss>();
@@ -64,7 +65,7 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
         var owner = campaign.Instances[measure.Instance];
         var loss = measure.Port.Property.GetCustomAttribute<BorneByAttribute>()
             ?? (measure.Port.IsLoss ? new BorneByAttribute($"the users of {owner.Name}") : null);
-        if (loss is null || LossCoverage.IsLimited(wired, wired.Measures[index]))
+        if (loss is null)
         {
             return null;
         }
@@ -73,6 +74,8 @@ public sealed record UncoveredLoss(MeasureSpec Measure, string Bearer, double Me
             .Select(name => GetAmount(campaign, cell, owner, name)).FirstOrDefault(1);
         var mean = scale * results.GetValue(cell.Index, measure.Name, "mean") ?? 0;
         var tail = scale * results.GetValue(cell.Index, measure.Name, "es99") ?? mean;
-        return tail >= MinLoss ? new UncoveredLoss(measure, loss.Bearer, mean, tail) : null;
+        return tail >= MinLoss && !LossCoverage.IsLimited(wired, wired.Measures[index])
+            ? new UncoveredLoss(measure, loss.Bearer, mean, tail)
+            : null;
     }
 }

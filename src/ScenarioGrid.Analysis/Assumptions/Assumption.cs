@@ -95,13 +95,13 @@ internal sealed class Assumption
     /// <summary>Returns the kind of an instance, attack or shock, and a copy of its values in one case.</summary>
     public static (ComponentKind Kind, double[] Values) GetValues(ScenarioPlan plan, string owner, double[] settings)
     {
-        if (plan.Campaign.Shocks.FirstOrDefault(spec => spec.Name == owner) is { } shock)
+        if (plan.WiringVariants.Declared.IndexOf(owner) is >= 0 and var index)
         {
-            return (shock.Kind, plan.GetParameterValues(shock, settings));
+            return (plan.Campaign.Instances[index].Kind, [.. plan.GetParameterValues(index, settings)]);
         }
 
-        var (index, instance) = plan.Campaign.Instances.Index().First(spec => spec.Item.Name == owner);
-        return (instance.Kind, [.. plan.GetParameterValues(index, settings)]);
+        var shock = plan.Campaign.Shocks.First(spec => spec.Name == owner);
+        return (shock.Kind, plan.GetParameterValues(shock, settings));
     }
 
     /// <summary>Converts two uniform random numbers into a plausible value.</summary>

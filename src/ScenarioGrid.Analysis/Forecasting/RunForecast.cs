@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -71,6 +72,7 @@ public sealed class RunForecast
             new(rate * timeStep.Total, rate * timeStep.Longest),
             PredictReruns(campaign, secondsPerPath),
         ];
+        Omissions = [.. ListOmissions(campaign)];
     }
 
     /// <summary>The mean CPU seconds for one tick of one path in the sweep.</summary>
@@ -87,6 +89,9 @@ public sealed class RunForecast
 
     /// <summary>The CPU seconds for starting, compiling and writing the report.</summary>
     public double FixedSeconds { get; private init; }
+
+    /// <summary>The work that the run may need, but that the forecast does not include.</summary>
+    public IReadOnlyList<string> Omissions { get; }
 
     /// <summary>The CPU seconds of the whole run.</summary>
     public double CpuSeconds => SweepSeconds + CheckSeconds + FixedSeconds;
@@ -152,6 +157,22 @@ public sealed class RunForecast
         var named = Math.Min(grid.Count, campaign.Sweep.Presets.Count + (campaign.Current is null ? 0 : 1));
         double Scale(double mean) => mean * (grid.Count - named) + allPaths * named;
         return (Scale(predicted.Average(cell => cell.Swept)), Scale(predicted.Average(cell => cell.Exhaustive)));
+    }
+
+    private static IEnumerable<string> ListOmissions(Campaign campaign)
+    {
+        yield return "the set-up of each case and the size of the report, which grow with the instances";
+        if (campaign.Limits.Count > 0)
+        {
+            yield return "the ticks after the horizon, through which the checks follow late losses";
+            yield return "most of the extra paths for undecided limits";
+            yield return "the checks of further configurations, if the first ones fail";
+        }
+
+        if (StressMapper.IsDefaultFor(campaign))
+        {
+            yield return "the stress map";
+        }
     }
 
     private static int GetBlockPaths(Campaign campaign) => Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.Paths);

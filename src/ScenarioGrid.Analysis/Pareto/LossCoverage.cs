@@ -19,7 +19,9 @@ internal static class LossCoverage
         var limits = campaign.Limits.Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
         var terms = limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit))
             .Where(term => campaign.Measures[term.Term].Case == loss.Case);
-        var covering = terms.Where(term => Covers(campaign, campaign.Measures[term.Term], term.AdverseSign, loss));
+        var coveredBy = loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];
+        var covering = terms.Where(
+            term => Covers(campaign, campaign.Measures[term.Term], term.AdverseSign, loss, coveredBy));
         var limited = covering.Select(term => campaign.Instances[campaign.Measures[term.Term].Instance]).ToList();
 
         // A loss with several sources, such as the protocols that a fund insures, needs a limit on each of them.
@@ -35,9 +37,9 @@ internal static class LossCoverage
         return limitsBestPath ? 1 : limit.GetToleratedShare();
     }
 
-    private static bool Covers(Campaign campaign, MeasureSpec limited, int adverseSign, MeasureSpec loss)
+    private static bool Covers(
+        Campaign campaign, MeasureSpec limited, int adverseSign, MeasureSpec loss, IReadOnlyList<string> covering)
     {
-        var covering = loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];
         if (limited.Instance == loss.Instance)
         {
             return limited.Port.Name == loss.Port.Name ? adverseSign > 0 : covering.Contains(limited.Port.Name);
@@ -45,7 +47,7 @@ internal static class LossCoverage
 
         var owner = campaign.Instances[loss.Instance];
         var other = campaign.Instances[limited.Instance];
-        return (Uses(other, owner) || Uses(owner, other)) && covering.Contains("linked." + limited.Port.Name);
+        return covering.Contains("linked." + limited.Port.Name) && (Uses(other, owner) || Uses(owner, other));
     }
 
     private static bool Uses(InstanceSpec user, InstanceSpec used) =>

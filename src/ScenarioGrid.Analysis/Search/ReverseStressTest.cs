@@ -153,11 +153,12 @@ public sealed class ReverseStressTest
     private async Task<IReadOnlyList<StressEvaluation>> EvaluateAsync(IReadOnlyList<double[]> cases, SearchPhase phase)
     {
         // Every case is a preset of a generated campaign, which must stay within the size of a campaign file.
-        var values = _configuration.Concat(GetStressedValues(_directions, new double[_directions.Count]));
+        var values = _configuration.Concat(GetStressedValues(_directions, new double[_directions.Count])).ToList();
         var caseBytes = values.Sum(value => value.Axis.Name.Length + MaxValueBytes) + MaxValueBytes;
         var room = SpecText.MaxBytes - Encoding.UTF8.GetByteCount(_campaign.Text);
+        var fitting = Math.Min(room / caseBytes, CampaignSize.CountFittingPresets(_campaign, values.Count));
         var evaluations = new List<StressEvaluation>();
-        foreach (var chunk in cases.Chunk(Math.Max(1, room / caseBytes)))
+        foreach (var chunk in cases.Chunk(Math.Max(1, fitting)))
         {
             evaluations.AddRange(await RunRoundAsync(chunk, phase));
         }

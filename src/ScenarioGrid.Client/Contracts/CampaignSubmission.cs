@@ -19,7 +19,7 @@ public enum Priority
 /// <summary>
 /// A submitted campaign. Its text is a complete definition, so every silo builds the same plan from it.
 /// </summary>
-/// <param name="Text">The campaign file with all overrides applied, at most 256 KiB.</param>
+/// <param name="Text">The campaign file with all overrides applied, at most 4 MiB.</param>
 /// <param name="BlockPaths">Number of paths in a block.</param>
 /// <param name="IsPartitioned">True if the scenario's instances are divided among several silos.</param>
 /// <param name="Priority">The campaign's share of the workers.</param>

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Client.Monitoring;
 /// The name, which is unique among the owner's monitors. It has at most 64 letters, digits, '.', '_' and '-'.
 /// </param>
 /// <param name="Text">
-/// The campaign file with all includes and overrides applied, at most 256 KiB. It keeps its <c>from:</c> references,
+/// The campaign file with all includes and overrides applied, at most 4 MiB. It keeps its <c>from:</c> references,
 /// and refers to all other input data as <c>table:HASH</c>.
 /// </param>
 [GenerateSerializer]

@@ -83,7 +83,16 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         _grain.GetResultsAsync(campaign, shard, from, caller);
 
-    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) => _grain.GetDecisionAsync(campaign, caller);
+    public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)
+    {
+        var evidence = new List<byte>();
+        while (await _grain.GetDecisionPartAsync(campaign, evidence.Count, caller) is [_, ..] part)
+        {
+            evidence.AddRange(part);
+        }
+
+        return [.. evidence];
+    }
 
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) => _grain.GetMapAsync(campaign, caller);
 

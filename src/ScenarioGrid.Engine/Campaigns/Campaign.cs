@@ -13,6 +13,8 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// </summary>
 public sealed record Campaign
 {
+    private readonly Lazy<Dictionary<string, int>>? _measureIndices;
+
     /// <summary>The name: at most 64 letters, digits, dots, underscores and hyphens.</summary>
     public required string Name { get; init; }
 
@@ -158,7 +160,16 @@ public sealed record Campaign
     public IReadOnlyList<int> Costs { get; init; } = [];
 
     /// <summary>The measures that results contain: those of the instances in tick order, and then the sums.</summary>
-    public required IReadOnlyList<MeasureSpec> Measures { get; init; }
+    public required IReadOnlyList<MeasureSpec> Measures
+    {
+        get;
+        init
+        {
+            field = value;
+            _measureIndices = new(() => value.Index().DistinctBy(measure => measure.Item.Name)
+                .ToDictionary(measure => measure.Item.Name, measure => measure.Index, StringComparer.Ordinal));
+        }
+    }
 
     /// <summary>The measures that the section <c>store</c> leaves out.</summary>
     public IReadOnlyList<MeasureSpec> UnstoredMeasures { get; init; } = [];
@@ -272,18 +283,7 @@ public sealed record Campaign
         FindInCases(name).FirstOrDefault(index => Measures[index].Case == namedCase, -1);
 
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
-    public int IndexOfMeasure(string name)
-    {
-        for (var i = 0; i < Measures.Count; i++)
-        {
-            if (Measures[i].Name == name)
-            {
-                return i;
-            }
-        }
-
-        return -1;
-    }
+    public int IndexOfMeasure(string name) => _measureIndices!.Value.GetValueOrDefault(name, -1);
 }
 
 /// <summary>One component instance of the scenario.</summary>

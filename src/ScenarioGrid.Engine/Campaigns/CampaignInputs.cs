@@ -37,6 +37,14 @@ public sealed class CampaignInputs
     /// <summary>Returns an input, or null if the parameter is not an input of the campaign.</summary>
     public CampaignInput? Find(string owner, string parameter) => _byKey.GetValueOrDefault($"{owner}.{parameter}");
 
+    /// <summary>Returns a parameter of an instance, an attack or a shock, without listing all inputs.</summary>
+    public static ParameterInfo GetParameter(Campaign campaign, string owner, string parameter)
+    {
+        var kind = campaign.Instances.FirstOrDefault(instance => instance.Name == owner)?.Kind
+            ?? campaign.Shocks.First(shock => shock.Name == owner).Kind;
+        return kind.Parameters[kind.IndexOf(parameter)];
+    }
+
     /// <summary>Returns the keys of the parameters that an axis can set.</summary>
     internal static IEnumerable<string> GetKeys(IReadOnlyList<InstanceSpec> instances, Sweep sweep, Axis axis)
     {

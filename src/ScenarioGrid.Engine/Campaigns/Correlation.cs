@@ -5,11 +5,19 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <summary>Helpers for the correlation matrix of named markets.</summary>
 public static class Correlation
 {
+    private const int MaxListedPairs = 20;
+
     /// <summary>Builds the correlation matrix of the named markets. Unlisted pairs are uncorrelated.</summary>
     public static double[][] BuildMatrix(IReadOnlyList<string> names, IEnumerable<CorrelationSpec> pairs)
     {
         var indexByName = names.Index().ToDictionary(p => p.Item, p => p.Index, StringComparer.Ordinal);
-        var matrix = names.Select((_, i) => names.Select((_, j) => i == j ? 1.0 : 0.0).ToArray()).ToArray();
+        var matrix = new double[names.Count][];
+        for (var i = 0; i < matrix.Length; i++)
+        {
+            matrix[i] = new double[matrix.Length];
+            matrix[i][i] = 1;
+        }
+
         foreach (var pair in pairs)
         {
             var i = indexByName[pair.First];
@@ -26,7 +34,7 @@ public static class Correlation
     /// <param name="matrix">Their correlation matrix, which is not positive semidefinite.</param>
     public static string DescribeInvalidMatrix(IReadOnlyList<string> names, double[][] matrix)
     {
-        var pairs = CorrelationMatrix.FindInconsistentPairs(matrix)
+        var pairs = CorrelationMatrix.FindInconsistentPairs(matrix).Take(MaxListedPairs)
             .Select(p => FormattableString.Invariant(
                 $"{names[p.First]} with {names[p.Second]} {matrix[p.First][p.Second]:0.###}"));
         var eigenvalue = FormattableString.Invariant($"{CorrelationMatrix.SmallestEigenvalue(matrix):0.00}");

@@ -68,8 +68,9 @@ internal static class SlotNames
             };
         }
 
-        IReadOnlyList<string> ResolveAll(IReadOnlyList<string> names) =>
-            [.. names.Select(name => Find(declared, name)?.Name ?? name)];
+        string ResolveName(string name) =>
+            name.Contains('.', StringComparison.Ordinal) ? Find(declared, name)?.Name ?? name : name;
+        IReadOnlyList<string> ResolveAll(IReadOnlyList<string> names) => [.. names.Select(ResolveName)];
         return [.. instances.Zip(declared, (original, assigned) => original with
         {
             Slots = assigned.Slots.ToDictionary(s => s.Key, s => ResolveAll(s.Value), StringComparer.Ordinal),

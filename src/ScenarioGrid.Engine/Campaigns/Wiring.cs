@@ -116,6 +116,9 @@ public sealed class Wiring
             && instances.Zip(_instances, IsWiredAlike).All(isAlike => isAlike);
     }
 
+    /// <summary>Returns the position of an instance in tick order, or -1 if there is none of that name.</summary>
+    public int IndexOf(string instance) => _index.GetValueOrDefault(instance, -1);
+
     /// <summary>Returns the kind of an instance.</summary>
     public ComponentKind GetKind(string instance) => _instances[_index[instance]].Kind;
 

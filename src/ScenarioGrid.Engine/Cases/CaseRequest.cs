@@ -30,8 +30,11 @@ public sealed record IsolatedMember(int Axis, string Name, double OthersLevel);
 public sealed record CaseRequest(double[] Settings, int Paths)
 {
     /// <summary>A limit of "none" is an infinite value.</summary>
-    private static readonly JsonSerializerOptions Format =
-        new() { NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals };
+    private static readonly JsonSerializerOptions Format = new()
+    {
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        Converters = { new OverrideListConverter() },
+    };
 
     /// <summary>The inputs to replace. They take precedence over <see cref="Settings"/>.</summary>
     public IReadOnlyList<InputOverride> Overrides { get; init; } = [];

@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.TimeSteps;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -93,10 +94,13 @@ public static class CaseSimulator
 
     private static Campaign CreateCampaign(Campaign campaign, CaseRequest request, out ProbedInstances? probed)
     {
-        campaign = DetachOverridden(request.IncludesUnstoredMeasures ? campaign.WithAllMeasures() : campaign, request);
+        var overridden = request.Overrides.ToLookup(input => input.Key, input => input.Value, StringComparer.Ordinal);
+        double Override(Axis axis, double value) => overridden[axis.Name].LastOrDefault(value);
+
+        campaign = request.IncludesUnstoredMeasures ? campaign.WithAllMeasures() : campaign;
+        campaign = DetachOverridden(campaign, overridden);
         Axis[] axes = [.. campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Take(request.Settings.Length)];
-        double[] settings = [.. axes.Zip(request.Settings, (axis, value) =>
-            request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value)];
+        double[] settings = [.. axes.Zip(request.Settings, Override)];
         if (request.Isolated is { } isolated)
         {
             // The member comes last, so that it also sets an instance which it shares with others through a slot.
@@ -109,7 +113,7 @@ public static class CaseSimulator
         }
 
         var design = axes.Any(axis => axis.IsSwept) ? Design.LatinHypercube : Design.Grid;
-        var changed = ApplyOverrides(campaign, request);
+        var changed = ApplyOverrides(campaign, request, Override);
         probed = null;
         if (request is { Overrides.Count: > 0, KeepsTimeGrid: false })
         {
@@ -140,67 +144,77 @@ public static class CaseSimulator
         return new ScenarioPlan(observed, blockPaths, block.OmitsFeedback) { Block = block };
     }
 
-    private static Campaign ApplyOverrides(Campaign campaign, CaseRequest request)
+    private static Campaign ApplyOverrides(Campaign campaign, CaseRequest request, Func<Axis, double, double> getValue)
     {
         if (request.Overrides.Count == 0)
         {
             return campaign;
         }
 
-        double Override(Axis axis, double value) =>
-            request.Overrides.LastOrDefault(input => input.Key == axis.Name)?.Value ?? value;
-
         // The value of an axis takes precedence over that of an instance, so the axes must include the overrides too.
         var sweep = campaign.Sweep;
         var stressCases = campaign.StressCases;
-        double[] cell = [.. sweep.Axes.Zip(request.Settings, Override)];
+        double[] cell = [.. sweep.Axes.Zip(request.Settings, getValue)];
         var isSameCell = cell.SequenceEqual(request.Settings.Take(cell.Length));
-        return request.Overrides.Aggregate(campaign, Apply) with
+        return SetInputs(campaign, request.Overrides) with
         {
             Sweep = isSameCell ? sweep : sweep with { ExtraCells = [.. sweep.ExtraCells, cell] },
-            StressCases = stressCases with { BaseValues = [.. stressCases.Axes.Zip(stressCases.BaseValues, Override)] },
+            StressCases = stressCases with { BaseValues = [.. stressCases.Axes.Zip(stressCases.BaseValues, getValue)] },
         };
     }
 
-    private static Campaign Apply(Campaign campaign, InputOverride input)
+    /// <summary>Replaces inputs in one pass, because a draw of the assumed inputs has many per instance.</summary>
+    private static Campaign SetInputs(Campaign campaign, IReadOnlyList<InputOverride> overrides)
     {
-        var field = StressTime.Fields.ToList().IndexOf(input.Name);
-        double[] Replace(double[] values, int parameter) =>
-            [.. values.Select((value, index) => index == parameter ? input.Value : value)];
-        ArgumentException Unknown() => new($"The campaign has no input {input.Key}.", nameof(input));
-
-        if (campaign.Instances.FirstOrDefault(spec => spec.Name == input.Owner) is { } instance)
+        InstanceSpec[] instances = [.. campaign.Instances];
+        CrisisSpec[] crises = [.. campaign.Crises];
+        ShockSpec[] shocks = [.. campaign.Shocks];
+        var positions = instances.Index().ToDictionary(pair => pair.Item.Name, pair => pair.Index);
+        foreach (var input in overrides)
         {
-            var changed = instance.Kind.IndexOf(input.Name) switch
+            if (positions.TryGetValue(input.Owner, out var position))
             {
-                >= 0 and var parameter => instance with { Values = Replace(instance.Values, parameter) },
-                _ when field >= 0 && instance.Time is { } time =>
-                    instance with { Time = time.With(field, input.Value) },
-                _ => throw Unknown(),
-            };
-            return campaign with { Instances = [.. campaign.Instances.Select(i => i == instance ? changed : i)] };
+                var instance = instances[position];
+                instances[position] = SetParameter(instance.Kind, instance.Values, input) is { } values
+                    ? instance with { Values = values }
+                    : instance with { Time = SetTime(instance.Time, input) };
+            }
+            else if (Array.FindIndex(shocks, spec => spec.Name == input.Owner) is >= 0 and var shockPosition)
+            {
+                var shock = shocks[shockPosition];
+                shocks[shockPosition] = SetParameter(shock.Kind, shock.Values, input) is { } values
+                    ? shock with { Values = values }
+                    : shock with { Time = SetTime(shock.Time, input) };
+            }
+            else
+            {
+                position = Array.FindIndex(crises, spec => spec.Name == input.Owner);
+                var crisis = position >= 0 ? crises[position] : throw CreateUnknownInputError(input);
+                crises[position] = crisis with { Time = SetTime(crisis.Time, input) };
+            }
         }
 
-        if (field >= 0 && campaign.Crises.FirstOrDefault(spec => spec.Name == input.Owner) is { } crisis)
-        {
-            var changed = crisis with { Time = crisis.Time.With(field, input.Value) };
-            return campaign with { Crises = [.. campaign.Crises.Select(c => c == crisis ? changed : c)] };
-        }
-
-        var shock = campaign.Shocks.FirstOrDefault(spec => spec.Name == input.Owner) ?? throw Unknown();
-        var changedShock = shock.Kind.IndexOf(input.Name) switch
-        {
-            >= 0 and var parameter => shock with { Values = Replace(shock.Values, parameter) },
-            _ when field >= 0 => shock with { Time = shock.Time.With(field, input.Value) },
-            _ => throw Unknown(),
-        };
-        return campaign with { Shocks = [.. campaign.Shocks.Select(s => s == shock ? changedShock : s)] };
+        return campaign with { Instances = instances, Crises = crises, Shocks = shocks };
     }
+
+    /// <summary>Returns a changed copy of the values, or null if the input is not a parameter of the kind.</summary>
+    private static double[]? SetParameter(ComponentKind kind, double[] values, InputOverride input)
+    {
+        var parameter = kind.IndexOf(input.Name);
+        return parameter < 0 ? null : [.. values.AsSpan(..parameter), input.Value, .. values.AsSpan(parameter + 1)];
+    }
+
+    private static StressTime SetTime(StressTime? time, InputOverride input) =>
+        time is not null && StressTime.Fields.ToList().IndexOf(input.Name) is >= 0 and var field
+            ? time.With(field, input.Value)
+            : throw CreateUnknownInputError(input);
+
+    private static ArgumentException CreateUnknownInputError(InputOverride input) =>
+        new($"The campaign has no input {input.Key}.", nameof(input));
 
     /// <summary>Removes overridden settings from their groups, whose levels would otherwise take precedence.</summary>
-    private static Campaign DetachOverridden(Campaign campaign, CaseRequest request)
+    private static Campaign DetachOverridden(Campaign campaign, ILookup<string, double> keys)
     {
-        var keys = request.Overrides.Select(input => input.Key).ToHashSet(StringComparer.Ordinal);
         Axis Detach(Axis axis) => axis with { Group = axis.Group?.Where(m => !keys.Contains(m.Name)).ToArray() };
         return campaign with
         {

@@ -17,6 +17,12 @@ internal sealed class LossTiming
     private readonly ScenarioPlan _plan;
     private readonly double[] _settings;
     private readonly InstanceDelays[] _instances;
+    private readonly ILookup<string, InstanceSpec> _users;
+
+    /// <summary>The names of the instances that have a limit on their service, and of those in their slots.</summary>
+    private readonly HashSet<string> _limitedServices;
+
+    private readonly ILookup<string, (Axis Axis, Axis Member)> _assumptions;
 
     /// <param name="single">A campaign whose only cell is the case.</param>
     public LossTiming(Campaign single)
@@ -25,6 +31,10 @@ internal sealed class LossTiming
         _plan = new ScenarioPlan(single with { Measures = [] }, Vec.MaxWidth);
         _settings = _plan.Cells.Settings(0);
         _wired = _plan.WiringVariants.ResolveCampaign(single, _settings);
+        _users = StressReach.FindUsers(_wired.Instances);
+        _limitedServices = FindLimitedServices();
+        _assumptions = single.Assumptions.SelectMany(axis => axis.Members, (axis, member) => (axis, member))
+            .ToLookup(assumed => GetOwner(assumed.member));
         var instances = ScenarioFactory.CreateInstances(_plan);
         ScenarioFactory.StartBlock(_plan, _settings, instances, blockIndex: 0, last: null);
         _instances = [.. _wired.Instances.Zip(instances, ReadDelays)];
@@ -57,7 +67,8 @@ internal sealed class LossTiming
         {
             if (schedule.Of(attack.Spec.Name) is { Severity: > 0 } timing)
             {
-                var theft = Combine(FindVictims(_instances.Where(attack.Uses)), victim => victim.AfterAttack);
+                var targets = _instances.IntersectBy(StressReach.ListUsed(attack.Spec), target => target.Spec.Name);
+                var theft = Combine(FindVictims(targets), victim => victim.AfterAttack);
                 end = Math.Max(end, timing.Onset + attack.Response + attack.AfterAttack + theft);
             }
         }
@@ -93,43 +104,56 @@ internal sealed class LossTiming
 
     private List<InstanceDelays> FindVictims(IEnumerable<InstanceDelays> targets)
     {
-        var system = Array.ConvertAll(_instances, instance => instance.Spec);
-        var victims = StressReach.FindVictims(system, targets.Select(target => target.Spec));
-        return victims.ConvertAll(victim => _instances[Array.IndexOf(system, victim)]);
+        var victims = StressReach.FindVictims(_users, targets.Select(target => target.Spec));
+        return victims.ConvertAll(victim => GetInstance(victim.Name));
     }
 
     /// <summary>Returns the limited instances, and all that they use or that act on them, however indirectly.</summary>
     private IEnumerable<InstanceDelays> FindInfluential()
     {
         var owners = _wired.Limits.SelectMany(_wired.GetTerms).Select(term => _wired.Measures[term].Instance);
-        var found = owners.Distinct().Select(owner => _instances[owner]).ToList();
-        for (var next = 0; next < found.Count; next++)
+        var actors = _wired.Instances.SelectMany(ListActedOn, (actor, name) => (Actor: actor.Name, Name: name))
+            .ToLookup(action => action.Name, action => action.Actor);
+        var open = new Stack<string>(owners.Select(owner => _wired.Instances[owner].Name));
+        var found = new HashSet<string>();
+        while (open.TryPop(out var name))
         {
-            var affected = found[next];
-            var sources = _instances.Where(instance => affected.Uses(instance) || instance.ActsOn(affected));
-            found.AddRange(sources.Except(found).ToList());
+            if (found.Add(name))
+            {
+                StressReach.ListUsed(GetInstance(name).Spec).Concat(actors[name]).ToList().ForEach(open.Push);
+            }
         }
 
-        return _campaign.Limits.Count == 0 ? _instances : _instances.Intersect(found);
+        return _instances.Where(instance => _campaign.Limits.Count == 0 || found.Contains(instance.Spec.Name));
     }
 
-    private InstanceDelays GetTarget(ShockSchedule.Entry shock) =>
-        _instances.First(instance => instance.Spec.Name == shock.Target);
+    private static IEnumerable<string> ListActedOn(InstanceSpec actor) => actor.Kind.Slots
+        .Where(slot => slot.Ports.Any(port => port.Kind == LaneKind.Push || port.IsExclusiveReader))
+        .SelectMany(slot => actor.Slots.GetValueOrDefault(slot.Name, []));
+
+    private InstanceDelays GetInstance(string name) => _instances[_plan.WiringVariants.Declared.IndexOf(name)];
+
+    private InstanceDelays GetTarget(ShockSchedule.Entry shock) => GetInstance(shock.Target);
+
+    private string GetOwner(Axis axis) => axis.Target == AxisTarget.SlotParameter
+        ? _plan.WiringVariants.ResolveInstance(axis.Owner, _settings)
+        : axis.Owner;
 
     private bool IsCondition(ShockSchedule.Entry shock) =>
         GetTarget(shock).Spec.Kind.FindPort(shock.StressInput) is { IsMarketCondition: true };
 
-    private bool IsServiceLimited(InstanceSpec spec)
+    private HashSet<string> FindLimitedServices()
     {
         var limited = _wired.Limits.SelectMany(_wired.GetTerms).Select(term => _wired.Measures[term]);
         var services = limited.Where(measure => measure.Port is { HasExposure: false, IsCreditLoss: false });
-        return services.Select(measure => _wired.Instances[measure.Instance])
-            .Any(owner => owner.Name == spec.Name || owner.Slots.Values.Any(names => names.Contains(spec.Name)));
+        var owners = services.Select(measure => _wired.Instances[measure.Instance]);
+        return [.. owners.SelectMany(owner => StressReach.ListUsed(owner).Append(owner.Name))];
     }
 
-    /// <summary>Returns true if a token depends on an instance, so that a run after a pause moves its price.</summary>
-    private bool BacksToken(InstanceSpec spec) =>
-        _wired.Instances.Any(user => user.Kind.Family == Family.Markets && StressReach.Uses(user, spec));
+    /// <summary>Returns true if a limit or a token depends on an instance's service.</summary>
+    /// <remarks>A run on a token after a pause moves its price.</remarks>
+    private bool HasRelevantService(InstanceSpec spec) =>
+        _limitedServices.Contains(spec.Name) || _users[spec.Name].Any(user => user.Kind.Family == Family.Markets);
 
     private InstanceDelays ReadDelays(InstanceSpec spec, Instance instance)
     {
@@ -138,7 +162,7 @@ internal sealed class LossTiming
         var afterAttack = 0.0;
         foreach (var (parameter, delay) in spec.Kind.Parameters.Zip(GetLongestDelays(spec, instance)))
         {
-            if (parameter.LossDelay is { AffectsOnlyService: true } && !IsServiceLimited(spec) && !BacksToken(spec))
+            if (parameter.LossDelay is { AffectsOnlyService: true } && !HasRelevantService(spec))
             {
                 continue;
             }
@@ -161,16 +185,13 @@ internal sealed class LossTiming
     {
         var parameters = spec.Kind.Parameters;
         double[] delays = [.. parameters.Zip(instance.ParameterValues, (p, value) => p.GetLossDelay(value))];
-        foreach (var axis in _campaign.Assumptions)
+        foreach (var (axis, member) in _assumptions[spec.Name])
         {
-            foreach (var member in axis.Members)
+            if (_plan.FindParameter(member, spec, _settings) is >= 0 and var index)
             {
-                if (_plan.FindParameter(member, spec, _settings) is >= 0 and var index)
-                {
-                    var atLow = parameters[index].GetLossDelay(member.Factor * axis.Bounds.Low);
-                    var atHigh = parameters[index].GetLossDelay(member.Factor * axis.Bounds.High);
-                    delays[index] = Math.Max(delays[index], Math.Max(atLow, atHigh));
-                }
+                var atLow = parameters[index].GetLossDelay(member.Factor * axis.Bounds.Low);
+                var atHigh = parameters[index].GetLossDelay(member.Factor * axis.Bounds.High);
+                delays[index] = Math.Max(delays[index], Math.Max(atLow, atHigh));
             }
         }
 
@@ -178,13 +199,5 @@ internal sealed class LossTiming
     }
 
     /// <summary>The delay of an instance after any change, and the further delay after an attack on it.</summary>
-    private sealed record InstanceDelays(InstanceSpec Spec, double Response, double AfterAttack)
-    {
-        public bool Uses(InstanceDelays other) => StressReach.Uses(Spec, other.Spec);
-
-        public bool ActsOn(InstanceDelays other) => Spec.Kind.Slots
-            .Where(slot => Spec.Slots.GetValueOrDefault(slot.Name, []).Contains(other.Spec.Name))
-            .SelectMany(slot => slot.Ports)
-            .Any(port => port.Kind == LaneKind.Push || port.IsExclusiveReader);
-    }
+    private sealed record InstanceDelays(InstanceSpec Spec, double Response, double AfterAttack);
 }

@@ -6,14 +6,25 @@ public sealed class DiagnosticBag
     /// <summary>Maximum number of errors shown. One more line reports how many are omitted.</summary>
     public const int MaxShown = 20;
 
+    /// <summary>The number of errors at which <see cref="StopAfterManyErrors"/> stops.</summary>
+    internal const int MaxErrors = 200;
+
     private readonly HashSet<Diagnostic> _errors = [];
+    private readonly HashSet<Location> _errorLocations = [];
     private readonly HashSet<Location> _suppressed = [];
 
     private readonly HashSet<Diagnostic> _warnings = [];
+
+    /// <summary>The warnings about instances, by their code and their text without the instance's name.</summary>
+    private readonly Dictionary<(string Code, string Text), SharedWarning> _sharedWarnings = [];
+
     private readonly Dictionary<string, Func<Diagnostic, SourceExcerpt?>> _sources = [];
+    private bool _stopsAtMaxErrors;
+    private bool _hasStopped;
 
     /// <summary>Likely mistakes that do not prevent a run, ordered by location.</summary>
-    public IReadOnlyList<Diagnostic> Warnings => [.. _warnings.Order(Comparer<Diagnostic>.Create(Compare))];
+    public IReadOnlyList<Diagnostic> Warnings => [.. _warnings
+        .Union(_sharedWarnings.Values.Select(shared => shared.Combine())).Order(Comparer<Diagnostic>.Create(Compare))];
 
     /// <summary>Number of distinct errors, including those that are not shown.</summary>
     public int Count => _errors.Count;
@@ -22,8 +33,7 @@ public sealed class DiagnosticBag
     public bool HasErrors => _errors.Count > 0;
 
     /// <summary>Returns true if a node already has an error, so that follow-on errors can be skipped.</summary>
-    public bool HasErrorAt(ISourceLocation at) =>
-        _errors.Any(p => (p.File, p.Line, p.Column) == (at.File, at.Line, at.Column));
+    public bool HasErrorAt(ISourceLocation at) => _errorLocations.Contains(new Location(at.File, at.Line, at.Column));
 
     /// <summary>Adds an error at the location of a node.</summary>
     public void Add(ISourceLocation at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);
@@ -34,6 +44,33 @@ public sealed class DiagnosticBag
         if (!_suppressed.Contains(new Location(file, line, column)))
         {
             _errors.Add(new Diagnostic(file, line, column, code, message));
+            _errorLocations.Add(new Location(file, line, column));
+        }
+
+        if (_stopsAtMaxErrors && _errors.Count >= MaxErrors)
+        {
+            throw new TooManyErrorsException();
+        }
+    }
+
+    /// <summary>Runs some checks, and returns null as soon as there are <see cref="MaxErrors"/> errors.</summary>
+    /// <remarks>An error is expensive, because its suggestion compares a name with all others.</remarks>
+    internal T? StopAfterManyErrors<T>(Func<T?> check)
+        where T : class
+    {
+        _stopsAtMaxErrors = true;
+        try
+        {
+            return check();
+        }
+        catch (TooManyErrorsException)
+        {
+            _hasStopped = true;
+            return null;
+        }
+        finally
+        {
+            _stopsAtMaxErrors = false;
         }
     }
 
@@ -44,6 +81,23 @@ public sealed class DiagnosticBag
     /// <summary>Adds a warning at a location, unless it is a duplicate.</summary>
     public void Warn(string file, int line, int column, string code, string message) =>
         _warnings.Add(new Diagnostic(file, line, column, code, message));
+
+    /// <summary>Adds a warning about an instance. Warnings that differ only in the instance become one.</summary>
+    /// <param name="at">The location.</param>
+    /// <param name="code">The name of the rule.</param>
+    /// <param name="instance">The name of the instance.</param>
+    /// <param name="describe">Returns the message for the name of an instance.</param>
+    internal void WarnAbout(ISourceLocation at, string code, string instance, Func<string, string> describe)
+    {
+        var key = (code, describe(""));
+        if (!_sharedWarnings.TryGetValue(key, out var shared))
+        {
+            shared = new SharedWarning(new Diagnostic(at.File, at.Line, at.Column, code, describe(instance)), []);
+            _sharedWarnings.Add(key, shared);
+        }
+
+        shared.Instances.Add(instance);
+    }
 
     /// <summary>
     /// Adds an error and suppresses later errors at the same location. For example, a key with a forbidden character is
@@ -69,7 +123,7 @@ public sealed class DiagnosticBag
             var rest = sorted.Count - MaxShown;
             var message = rest == 1 ? "1 more problem is not shown" : $"{rest} more problems are not shown";
             sorted.RemoveRange(MaxShown, rest);
-            sorted.Add(next with { Code = "MORE", Message = message });
+            sorted.Add(next with { Code = "MORE", Message = _hasStopped ? $"at least {message}" : message });
         }
 
         return sorted;
@@ -112,5 +166,23 @@ public sealed class DiagnosticBag
         return order != 0 ? order : string.CompareOrdinal(a.Message, b.Message);
     }
 
+    private sealed class TooManyErrorsException : Exception;
+
     private readonly record struct Location(string File, int Line, int Column);
+
+    /// <summary>The warning about the first of several instances that have the same cause and remedy.</summary>
+    private sealed record SharedWarning(Diagnostic First, List<string> Instances)
+    {
+        public Diagnostic Combine()
+        {
+            var others = Instances.Distinct().Skip(1).ToList() switch
+            {
+                [] => null,
+                [var second] => second,
+                [var second, var third] => $"{second} and {third}",
+                [var second, var third, .. var rest] => $"{second}, {third} and {rest.Count} more",
+            };
+            return others is null ? First : First with { Message = $"{First.Message} (likewise {others})" };
+        }
+    }
 }

@@ -21,7 +21,8 @@ internal static class AttackChecks
             var location = system.Locations[attack.Name];
             if (FindMissingDeclarations(attack.Kind).ToList() is [_, ..] missing)
             {
-                problems.Warn(location, "ATTACK_KIND", $"{attack.Name}: the tactics of {attack.Kind.Name} cannot be "
+                problems.WarnAbout(location, "ATTACK_KIND", attack.Name, name =>
+                    $"{name}: the tactics of {attack.Kind.Name} cannot be "
                     + "searched in full, so a pass may hold only for the tactic in the file. In its class, "
                     + $"{string.Join("; ", missing)} (see docs/how-to/adding-a-component.md)");
             }

@@ -70,14 +70,15 @@ public static class CampaignFile
         }
 
         if (!CheckVersion(map, problems) || SharedSettings.Expand(map, problems) is not { } expanded
-            || InstanceReferences.Reject(expanded, problems))
+            || !CampaignSize.CheckSections(expanded, problems) || InstanceReferences.Reject(expanded, problems))
         {
             return null;
         }
 
         expanded = new ParameterSynonyms(expanded, catalog).Replace(problems);
         var storedText = expanded == map ? text : CampaignAdjustments.Rewrite(text, expanded);
-        return BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty);
+        return problems.StopAfterManyErrors(
+            () => BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty));
     }
 
     private static Campaign? BindMap(
@@ -179,6 +180,11 @@ public static class CampaignFile
         Campaign campaign, BoundScenario system, GridBinder clock, SpecMap map, KeyReader keys, MeasureBinder measures)
     {
         var problems = keys.Problems;
+        if (!CampaignSize.CheckResults(map, campaign, problems))
+        {
+            return null;
+        }
+
         PathCountChecks.Warn(campaign, measures.LimitLines, problems);
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);
@@ -294,8 +300,9 @@ public static class CampaignFile
                     && parameter.Name.EndsWith("window", StringComparison.OrdinalIgnoreCase))
                 {
                     var place = system.Locations[instance.Name];
-                    problems.Warn(place.TryGet(parameter.Name, out var at) ? at : place, "WINDOW",
-                        $"{instance.Name}.{parameter.Name} is {QuantityFormat.Text(longest, Second.Info)}, longer than "
+                    var at = place.TryGet(parameter.Name, out var node) ? node : place;
+                    problems.WarnAbout(at, "WINDOW", instance.Name, name =>
+                        $"{name}.{parameter.Name} is {QuantityFormat.Text(longest, Second.Info)}, longer than "
                         + $"the horizon of {QuantityFormat.Text(horizon, Second.Info)}, so the window never "
                         + "completes during the run");
                 }
@@ -307,11 +314,12 @@ public static class CampaignFile
     private static void WarnAboutIneffectiveScaling(BoundScenario system, Axis[] axes, DiagnosticBag problems)
     {
         static bool IsDirectPush(PortInfo port) => port.Kind == LaneKind.Push && port.Route!.Slots.Count == 1;
+        var byName = system.Instances.ToDictionary(instance => instance.Name);
         var pushes =
             from source in system.Instances
             from port in source.Kind.Ports.Where(IsDirectPush)
             from targetName in source.Slots.GetValueOrDefault(port.Route!.Slots[0], [])
-            select (Source: source, Target: system.Instances.First(i => i.Name == targetName), port.Route!.Port);
+            select (Source: source, Target: byName[targetName], port.Route!.Port);
         var scalings =
             from push in pushes
             let scales = push.Target.Kind.FindPort(push.Port)?.Scales
@@ -325,9 +333,9 @@ public static class CampaignFile
             if (parameters.All(p => target.Values[p.Index] is 0 or Quantity.None
                 && !axes.Any(a => a.Owner == target.Name && a.Setting == p.Item)))
             {
-                var names = string.Join(" or ", parameters.Select(p => $"{target.Name}.{p.Item.Name}"));
-                problems.Warn(system.Locations[source.Name], "IDLE",
-                    $"{source.Name} has no effect on {target.Name}, which has no limit to lower; set {names}");
+                string ListNames(string name) => string.Join(" or ", parameters.Select(p => $"{name}.{p.Item.Name}"));
+                problems.WarnAbout(system.Locations[source.Name], "IDLE", target.Name, name =>
+                    $"{source.Name} has no effect on {name}, which has no limit to lower; set {ListNames(name)}");
             }
         }
     }

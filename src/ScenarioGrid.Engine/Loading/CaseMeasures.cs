@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="system">The bound scenario.</param>
 /// <param name="problems">The collector of errors.</param>
 /// <param name="all">All measures. Those of further cases are appended to this list.</param>
-internal sealed class CaseMeasures(BoundScenario system, DiagnosticBag problems, List<MeasureSpec> all)
+internal sealed class CaseMeasures(BoundScenario system, DiagnosticBag problems, MeasureList all)
 {
     private readonly HashSet<int> _costs = [];
 
@@ -24,10 +24,10 @@ internal sealed class CaseMeasures(BoundScenario system, DiagnosticBag problems,
     public void Add(params IEnumerable<MeasureSpec> measures)
     {
         var first = measures.Select(measure => measure with { Case = ListCases(measure).FirstOrDefault() }).ToList();
-        all.AddRange(first);
+        all.Add(first);
         foreach (var index in Enumerable.Range(0, Cases.Count))
         {
-            all.AddRange(first.Where(measure => measure.Case != index).Select(measure => Rename(measure, index)));
+            all.Add(first.Where(measure => measure.Case != index).Select(measure => Rename(measure, index)));
         }
     }
 
@@ -71,22 +71,22 @@ internal sealed class CaseMeasures(BoundScenario system, DiagnosticBag problems,
 
     private int? GetInCase(SpecScalar at, int measure, int index)
     {
-        int Move(int term) => IsFree(term)
-            ? all.FindIndex(other => other.BaseName == all[term].Name && other.Case == index)
-            : term;
+        int Move(int term) =>
+            IsFree(term) && all[term].Case != index ? all.IndexOf(Rename(all[term], index).Name) : term;
         if (all[measure] is not { IsSum: true } sum)
         {
             return Move(measure);
         }
 
         var moved = Rename(sum, index) with { Terms = [.. sum.Terms.Select(Move)] };
-        if (all.FindIndex(other => other.BaseName == sum.Name && other.Terms.SequenceEqual(moved.Terms))
-            is >= 0 and var known)
+        var variants = Enumerable.Range(0, Cases.Count).Select(other => all.IndexOf(Rename(sum, other).Name));
+        var existing = variants.Where(variant => variant >= 0).Prepend(measure);
+        if (existing.FirstOrDefault(other => all[other].Terms.SequenceEqual(moved.Terms), -1) is >= 0 and var known)
         {
             return known;
         }
 
-        if (all.Find(other => SafeName.HaveSameColumn(other.Name, moved.Name)) is { } colliding)
+        if (all.FindWithColumnOf(moved.Name) is { } colliding)
         {
             return Reject(at, "DUPLICATE_NAME",
                 $"{colliding.Name} and {moved.Name} would have the same column name in the results; rename one");

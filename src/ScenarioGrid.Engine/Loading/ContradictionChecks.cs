@@ -64,9 +64,10 @@ internal static class ContradictionChecks
         var views = WiredInstance.Connect(wired);
         foreach (var (axis, value) in byTarget[AxisTarget.Instance].Concat(byTarget[AxisTarget.SlotParameter]))
         {
-            if (SlotNames.Find(wired, axis.Owner) is { } owner)
+            var owner = axis.Target == AxisTarget.Instance ? axis.Owner : SlotNames.Find(wired, axis.Owner)?.Name;
+            if (owner is not null)
             {
-                views[owner.Name].Vary(axis.Field, value);
+                views[owner].Vary(axis.Field, value);
             }
         }
 

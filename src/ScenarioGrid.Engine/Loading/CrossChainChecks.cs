@@ -25,21 +25,22 @@ internal static class CrossChainChecks
         var trades = variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades).Distinct();
         foreach (var (trader, traderChain, venue, venueChain) in trades)
         {
-            problems.Warn(system.Locations[trader], "CHAIN",
-                $"{trader} is on {traderChain} but trades at {venue} on {venueChain}, with no bridge between them; "
-                + $"put both on one chain, for example '{Chain}: {trader}.{Chain}'");
+            problems.WarnAbout(system.Locations[trader], "CHAIN", trader, name =>
+                $"{name} is on {traderChain} but trades at {venue} on {venueChain}, with no bridge between them; "
+                + $"put both on one chain, for example '{Chain}: {name}.{Chain}'");
         }
     }
 
     private static IEnumerable<CrossChainTrade> FindCrossChainTrades(IReadOnlyList<InstanceSpec> instances)
     {
+        var byName = instances.ToDictionary(instance => instance.Name);
         foreach (var trader in instances.Where(i => i.Slots.ContainsKey(Chain)))
         {
             var traderChain = trader.Slots[Chain];
             var venueSlots = trader.Kind.Slots.Where(slot => !slot.IsList && slot.Ports.Any(SendsOrders));
             foreach (var venue in venueSlots.SelectMany(slot => trader.Slots.GetValueOrDefault(slot.Name, [])))
             {
-                var venueChain = instances.First(i => i.Name == venue).Slots.GetValueOrDefault(Chain, traderChain);
+                var venueChain = byName[venue].Slots.GetValueOrDefault(Chain, traderChain);
                 if (venueChain[0] != traderChain[0])
                 {
                     yield return new CrossChainTrade(trader.Name, traderChain[0], venue, venueChain[0]);

@@ -56,7 +56,7 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
                 var summary = DataFormatCatalog.Find(input)!.Describe(table);
                 foreach (var warning in summary.Warnings)
                 {
-                    problems.Warn(instance, "INPUT_DATA", $"{name}.{input.Name}: {warning}");
+                    problems.WarnAbout(instance, "INPUT_DATA", name, owner => $"{owner}.{input.Name}: {warning}");
                 }
 
                 inputs.Add(new InputTable($"{name}.{input.Name}", table.Hash, summary));

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="system">The bound scenario.</param>
 /// <param name="problems">The collector of errors.</param>
 /// <param name="all">All measures. A figure is appended at its first use.</param>
-internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems, List<MeasureSpec> all)
+internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems, MeasureList all)
 {
     private const string MeanSuffix = ".mean";
     private const int MaxListed = 30;
@@ -77,7 +77,7 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
     /// <summary>Returns the index of a figure among the measures, or null after reporting an error.</summary>
     public int? Add(SpecScalar at, FigureTerm term)
     {
-        if (all.FindIndex(measure => measure.Name == term.Name) is >= 0 and var known)
+        if (all.IndexOf(term.Name) is >= 0 and var known)
         {
             return known;
         }

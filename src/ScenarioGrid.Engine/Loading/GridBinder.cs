@@ -158,7 +158,8 @@ internal sealed class GridBinder
                 var fitting = TickLengths.FormatSetting(TickLengths.FindDivisor(grid.Horizon, required.LongestTick));
                 var isAffordable = grid.Horizon / required.LongestTick <= GridScheduler.MaxTicks;
                 var remedy = isAffordable ? $"set tick to {fitting}" : $"shorten the horizon and set tick to {fitting}";
-                _problems.Add(Locate(TickKey), "TICK", $"{Describe(needs, required, when: "")}; {remedy}");
+                var need = Describe(needs.Instance.Name, required, when: "");
+                _problems.Add(Locate(TickKey), "TICK", $"{need}; {remedy}");
             }
             else if ((isReplayed ? needs.StressLimit : needs.Limit) is { } limit
                 && !TickLengths.Fits(grid.LongestTick, limit.LongestTick))
@@ -176,10 +177,9 @@ internal sealed class GridBinder
     }
 
     private void Warn(InstanceNeeds needs, TickLimit limit, string when, string key, double fitting) =>
-        _problems.Warn(
-            Locate(key), "TICK", $"{Describe(needs, limit, when)}; set {key} to {TickLengths.FormatSetting(fitting)}");
+        _problems.WarnAbout(Locate(key), "TICK", needs.Instance.Name,
+            name => $"{Describe(name, limit, when)}; set {key} to {TickLengths.FormatSetting(fitting)}");
 
-    private static string Describe(InstanceNeeds needs, TickLimit limit, string when) =>
-        $"{needs.Instance.Name} needs ticks of at most {TickLengths.Format(limit.LongestTick)}{when}, because "
-        + limit.Reason;
+    private static string Describe(string instance, TickLimit limit, string when) =>
+        $"{instance} needs ticks of at most {TickLengths.Format(limit.LongestTick)}{when}, because {limit.Reason}";
 }

@@ -9,10 +9,17 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="problems">The collector of errors.</param>
 internal sealed class GroupResolver(IEnumerable<string> instances, DiagnosticBag problems)
 {
-    private readonly string[] _instances = [.. instances.Order(StringComparer.Ordinal)];
+    /// <summary>The most names that the patterns of a campaign may stand for.</summary>
+    private const int MaxMembers = 40_000;
 
-    /// <summary>The names that patterns may still add. They cannot describe more than a file could list.</summary>
-    private int _remaining = SpecReader.MaxNodes;
+    /// <summary>The most names that are tested against patterns. It bounds the time to load.</summary>
+    private const int MaxComparisons = 2_000_000;
+
+    private readonly string[] _instances = [.. instances.Order(StringComparer.Ordinal)];
+    private int _members;
+    private int _comparisons;
+
+    private bool IsExhausted => _members > MaxMembers || _comparisons > MaxComparisons;
 
     /// <summary>Returns a name for each member, in ordinal order, or none after reporting an error.</summary>
     /// <param name="at">The location of errors.</param>
@@ -28,20 +35,24 @@ internal sealed class GroupResolver(IEnumerable<string> instances, DiagnosticBag
             return [name];
         }
 
-        if (_remaining < 0)
+        if (IsExhausted)
         {
             return [];
         }
 
         var pattern = NamePattern.GetOwner(name);
         bool IsMember(string other) => other != except && NamePattern.Matches(pattern, other);
-        var members = Array.FindAll(_instances, IsMember);
+        var candidates = FindWithPrefix(pattern.Split('*')[0]);
+        var members = Array.FindAll(candidates, IsMember);
         members = members.Length > 0 ? members : [.. (stresses ?? []).Where(IsMember).Order(StringComparer.Ordinal)];
-        _remaining -= members.Length;
-        if (_remaining < 0)
+        _members += members.Length;
+        _comparisons += candidates.Length;
+        if (IsExhausted)
         {
-            problems.Add(at, "SPEC_NODES",
-                $"the groups stand for more than {SpecReader.MaxNodes} names in all; use fewer or smaller groups");
+            problems.Add(at, "SPEC_NODES", _members > MaxMembers
+                ? $"the groups stand for more than {MaxMembers} names in all; use fewer or smaller groups"
+                : $"the patterns need more than {MaxComparisons} comparisons with names; use fewer patterns, or "
+                    + "write more of each name before the first *");
             return [];
         }
 
@@ -62,5 +73,12 @@ internal sealed class GroupResolver(IEnumerable<string> instances, DiagnosticBag
         SpecScalar Copy(string text) =>
             new(null, "", value.File, value.Line, value.Column, text, value.IsPlain, textColumn: 0);
         return NamePattern.IsGroup(value.Text) ? Expand(value, value.Text, stresses, except).Select(Copy) : [value];
+    }
+
+    private string[] FindWithPrefix(string prefix)
+    {
+        var position = Array.BinarySearch(_instances, prefix, StringComparer.Ordinal);
+        var following = _instances.Skip(position < 0 ? ~position : position);
+        return [.. following.TakeWhile(name => name.StartsWith(prefix, StringComparison.Ordinal))];
     }
 }

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Yaml;
 namespace ScenarioGrid.Engine.Loading;
 
 /// <summary>The merge of two campaign trees. Every node and key keeps the location that it has in its file.</summary>
-/// <remarks>Maps are merged key by key, and correlations pair by pair. Other values are never combined.</remarks>
+/// <remarks>Maps are merged key by key, and correlations by their markets. Other values are never combined.</remarks>
 /// <param name="problems">The collector of errors and warnings.</param>
 /// <param name="firstTakesPrecedence">
 /// True if the first tree includes the second, so that its values replace those of the second with a warning. False if
@@ -57,11 +57,11 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
     private static void AppendItem(SpecList list, SpecNode item) =>
         list.Append(Copy(item, list, SpecList.Segment(list.Items.Count)));
 
-    /// <summary>Returns the two markets of a correlation in ordinal order, or null if the entry is malformed.</summary>
-    private static string? GetPair(SpecNode item) =>
+    /// <summary>Returns the markets of a correlation in ordinal order, or null if the entry is malformed.</summary>
+    private static string? GetMarkets(SpecNode item) =>
         item is SpecMap map && map.TryGet("between", out var node)
-        && node is SpecList { Items: [SpecScalar first, SpecScalar second] }
-            ? string.Join(" and ", new[] { first.Text, second.Text }.Order(StringComparer.Ordinal))
+        && node is SpecList { Items: [_, _, ..] names } && names.All(name => name is SpecScalar)
+            ? string.Join(" and ", names.Select(Format).Order(StringComparer.Ordinal))
             : null;
 
     private void AppendEntries(
@@ -107,15 +107,15 @@ internal sealed class IncludeMerger(DiagnosticBag problems, bool firstTakesPrece
 
     private void AppendCorrelations(SpecList merged, SpecList added)
     {
-        var declared = merged.Items.Where(item => GetPair(item) is not null).ToLookup(GetPair);
+        var declared = merged.Items.Where(item => GetMarkets(item) is not null).ToLookup(GetMarkets);
         foreach (var item in added.Items)
         {
             // A malformed entry is kept, so that the binder reports it.
-            var pair = GetPair(item);
-            if (declared[pair].FirstOrDefault() is SpecMap own && own.TryGet("correlation", out var value)
+            var markets = GetMarkets(item);
+            if (declared[markets].FirstOrDefault() is SpecMap own && own.TryGet("correlation", out var value)
                 && item is SpecMap { Entries.Count: 2 } other && other.TryGet("correlation", out var otherValue))
             {
-                ReportDifference($"the correlation of {pair}", value, otherValue, isKind: false);
+                ReportDifference($"the correlation of {markets}", value, otherValue, isKind: false);
             }
             else
             {

@@ -282,7 +282,7 @@ public sealed class InstanceReferences
 
         foreach (var warning in snapshot.Warnings)
         {
-            problems.Warn(entry.Value, "INPUT_DATA", $"{entry.Key}: {warning}");
+            problems.WarnAbout(entry.Value, "INPUT_DATA", entry.Key, name => $"{name}: {warning}");
             notes.Add($"Warning: {warning}");
         }
 

@@ -20,9 +20,10 @@ internal sealed class MeasureBinder
     private readonly KeyReader _keys;
     private readonly ValueReader _values;
     private readonly List<string> _statistics = [.. StandardStatistics];
-    private readonly List<MeasureSpec> _all = [];
+    private readonly MeasureList _all = [];
     private readonly List<SpecScalar> _limitLines = [];
     private readonly CaseMeasures _cases;
+    private readonly MeasureBounds _bounds;
 
     /// <param name="system">The bound scenario.</param>
     /// <param name="keys">The reader of keys.</param>
@@ -33,6 +34,7 @@ internal sealed class MeasureBinder
         _system = system;
         _keys = keys;
         _values = values;
+        _bounds = new MeasureBounds(system.Instances, _all);
         _cases = new CaseMeasures(system, keys.Problems, _all);
         _cases.Add(system.Instances.SelectMany(CampaignMeasures.GetMeasures));
         Sums = new SumBinder(system, keys, values, horizon, _all, _cases, FindTerm);
@@ -166,7 +168,7 @@ internal sealed class MeasureBinder
 
         var spec = new LimitSpec(
             measure, statistic, comparison, value, scalar.Text) { IsExact = _all[measure].IsExact };
-        if (new MeasureBounds(_system.Instances, _all).FindSatisfyingBound(spec) is not { } bound)
+        if (_bounds.FindSatisfyingBound(spec) is not { } bound)
         {
             return spec;
         }
@@ -220,7 +222,7 @@ internal sealed class MeasureBinder
             return Figures.Add(at, term) is { } figure ? (figure, "mean") : null;
         }
 
-        if (_all.FindIndex(known => known.Name == text && known.IsExact) is >= 0 and var exactSum)
+        if (_all.IndexOf(text) is >= 0 and var exactSum && _all[exactSum].IsExact)
         {
             return (exactSum, "mean");
         }
@@ -237,7 +239,7 @@ internal sealed class MeasureBinder
         var dot = text.LastIndexOf('.');
         var previousDot = dot > 0 && char.IsDigit(text[^1]) ? text.LastIndexOf('.', dot - 1) : -1;
         dot = previousDot > 0 && StatisticCatalog.Find(text[(previousDot + 1)..]) is not null ? previousDot : dot;
-        if (StatisticCatalog.Find(text[(dot + 1)..]) is null && _all.Exists(known => known.Name == text))
+        if (StatisticCatalog.Find(text[(dot + 1)..]) is null && _all.IndexOf(text) >= 0)
         {
             _keys.Problems.Add(at, "EXPRESSION", $"{text} needs a statistic, as in {text}.mean or {text}.p99");
             return null;
@@ -271,14 +273,14 @@ internal sealed class MeasureBinder
     /// <summary>Returns the simulated measures and the exact figures of which a measure consists.</summary>
     private IEnumerable<MeasureSpec> GetParts(int measure)
     {
-        var figures = _all[measure].FigureTerms.Select(term => _all.First(known => known.Name == term.Name));
+        var figures = _all[measure].FigureTerms.Select(term => _all.Get(term.Name));
         return _all[measure].GetMeasuredTerms(measure).Select(term => _all[term]).Concat(figures);
     }
 
     /// <summary>Returns the index of a measure of an instance, of a slot reference or of a sum.</summary>
     private int? FindMeasure(SpecScalar at, string name, string text)
     {
-        if (_all.FindIndex(m => m.Name == name) is >= 0 and var known)
+        if (_all.IndexOf(name) is >= 0 and var known)
         {
             return known;
         }
@@ -339,13 +341,13 @@ internal sealed class MeasureBinder
         }
         else
         {
-            if (_all.Find(m => SafeName.HaveSameColumn(m.Name, name)) is { } colliding)
+            if (_all.FindWithColumnOf(name) is { } colliding)
             {
                 Report(at, "DUPLICATE_NAME", DescribeCollision(colliding, name), "", []);
             }
 
             _cases.Add(new MeasureSpec(name, _system.Instances.ToList().IndexOf(instance), found) { Slot = owner });
-            return _all.FindIndex(m => m.Name == name);
+            return _all.IndexOf(name);
         }
 
         return null;

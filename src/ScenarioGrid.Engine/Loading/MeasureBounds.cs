@@ -8,8 +8,10 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The declared bounds of measures, which hold for all settings and for any horizon.</summary>
 /// <param name="instances">The instances of the scenario.</param>
 /// <param name="all">All measures.</param>
-internal sealed class MeasureBounds(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<MeasureSpec> all)
+internal sealed class MeasureBounds(IReadOnlyList<InstanceSpec> instances, MeasureList all)
 {
+    private readonly ComponentKind[] _kinds = [.. instances.Select(instance => instance.Kind).Distinct()];
+
     /// <summary>Returns the worst possible value of a limited statistic if it meets the limit, or else null.</summary>
     public double? FindSatisfyingBound(LimitSpec limit)
     {
@@ -47,7 +49,7 @@ internal sealed class MeasureBounds(IReadOnlyList<InstanceSpec> instances, IRead
     /// <summary>Covers every instance with such a measure, because one may fill a slot or be a substitute.</summary>
     private Interval GetWidestBounds(PortInfo port)
     {
-        var namesakes = instances.Select(instance => instance.Kind.FindPort(port.Name)).OfType<PortInfo>()
+        var namesakes = _kinds.Select(kind => kind.FindPort(port.Name)).OfType<PortInfo>()
             .Where(other => other.Aggregation == port.Aggregation && other.Unit.IsCompatibleWith(port.Unit));
         var bounds = namesakes.Append(port).Select(GetPortBounds).ToList();
         return new Interval(bounds.Min(bound => bound.Low), bounds.Max(bound => bound.High));
@@ -61,7 +63,7 @@ internal sealed class MeasureBounds(IReadOnlyList<InstanceSpec> instances, IRead
 
     private Interval GetFigureBounds(FigureTerm term)
     {
-        var figure = all.First(measure => measure.Name == term.Name).Figure!;
+        var figure = all.Get(term.Name).Figure!;
         return new Interval(figure.Low, figure.High).Multiply(term.Factor);
     }
 

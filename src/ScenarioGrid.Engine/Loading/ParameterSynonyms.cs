@@ -9,7 +9,9 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class ParameterSynonyms
 {
     private readonly SpecMap _root;
-    private readonly List<Synonym> _synonyms = [];
+
+    /// <summary>For each synonym, the usual name of the parameter in each instance that has it.</summary>
+    private readonly Dictionary<string, OrderedDictionary<string, string>> _synonyms = [];
 
     public ParameterSynonyms(SpecMap root, ComponentCatalog catalog)
     {
@@ -31,13 +33,15 @@ internal sealed class ParameterSynonyms
     /// <summary>Returns the usual form of a name that ends in "instance.parameter", or else the name itself.</summary>
     public string Resolve(string name)
     {
-        if (name.Split('.') is not [.., var owner, var key])
+        if (name.Split('.') is not [.., var owner, var key] || !_synonyms.TryGetValue(key, out var byInstance))
         {
             return name;
         }
 
-        var match = _synonyms.Find(s => s.Name == key && NamePattern.Addresses($"{owner}.{key}", s.Instance));
-        return match is null ? name : name[..^key.Length] + match.Parameter;
+        var parameter = NamePattern.IsGroup(owner)
+            ? byInstance.FirstOrDefault(entry => NamePattern.Matches(owner, entry.Key)).Value
+            : byInstance.GetValueOrDefault(owner);
+        return parameter is null ? name : name[..^key.Length] + parameter;
     }
 
     private void AddSynonyms(string instance, ComponentKind kind)
@@ -46,7 +50,8 @@ internal sealed class ParameterSynonyms
         {
             if (parameter.Synonym is { } name)
             {
-                _synonyms.Add(new Synonym(instance, name, parameter.Name));
+                _synonyms.TryAdd(name, []);
+                _synonyms[name].TryAdd(instance, parameter.Name);
             }
         }
     }
@@ -78,6 +83,4 @@ internal sealed class ParameterSynonyms
 
         return copy;
     }
-
-    private sealed record Synonym(string Instance, string Name, string Parameter);
 }

@@ -30,7 +30,7 @@ internal static class ParameterWarnings
             var warnings = extremes.SelectMany(instance.Kind.GetWarnings).Concat(ifSet);
             foreach (var (parameter, message) in warnings.DistinctBy(warning => warning.Parameter))
             {
-                problems.Warn(Locate(map, parameter), "ASSUMPTION", $"{instance.Name}: {message}");
+                problems.WarnAbout(Locate(map, parameter), "ASSUMPTION", instance.Name, name => $"{name}: {message}");
             }
 
             ReportOverridden(instance, groups, chosen, map, problems);
@@ -69,14 +69,16 @@ internal static class ParameterWarnings
         foreach (var reasons in overridden.GroupBy(entry => entry.Parameter, entry => entry.Reason))
         {
             var place = Locate(map, reasons.Key);
-            var subject = $"{instance.Name}.{reasons.Key} has no effect";
+            string Describe(string name, string where) =>
+                $"{name}.{reasons.Key} has no effect {where}, because {reasons.First()}";
+
             if (reasons.Count() == groups.Count)
             {
-                problems.Add(place, "NO_EFFECT", $"{subject} here, because {reasons.First()}; remove it");
+                problems.Add(place, "NO_EFFECT", $"{Describe(instance.Name, "here")}; remove it");
             }
             else
             {
-                problems.Warn(place, "NO_EFFECT", $"{subject} in some configurations, because {reasons.First()}");
+                problems.WarnAbout(place, "NO_EFFECT", instance.Name, name => Describe(name, "in some configurations"));
             }
         }
     }

@@ -17,6 +17,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
 {
     private readonly SettingFinder _settings = new(system, keys.Problems);
     private readonly GroupAxes _groups = new(system, keys.Problems);
+    private readonly Dictionary<string, InstanceSpec> _instances = system.Instances.ToDictionary(i => i.Name);
     private readonly Dictionary<(string Axis, double Value), string> _labels = [];
 
     private DiagnosticBag Problems => keys.Problems;
@@ -49,6 +50,11 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         foreach (var (_, map) in declared)
         {
             axes.AddRange(CreateMissingAxes(root, map, axes, hasObjectives));
+        }
+
+        if (!CampaignSize.CheckPresets(root, declared.Count, system.Instances.Count, axes, Problems))
+        {
+            return (sweep, null);
         }
 
         List<double[]> cells = [.. declared.Select(p => ReadSettings(p.Map, axes))];
@@ -198,7 +204,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
         var assigned = Axis.Assign(axes, settings).Where(a => a.Axis.Target == AxisTarget.Instance);
         foreach (var group in assigned.GroupBy(a => a.Axis.Owner))
         {
-            var spec = system.Instances.First(i => i.Name == group.Key);
+            var spec = _instances[group.Key];
             var changed = (double[])spec.Values.Clone();
             foreach (var (axis, value) in group)
             {

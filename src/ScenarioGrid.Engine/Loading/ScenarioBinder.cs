@@ -41,6 +41,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         stress.Read(keys.OptionalList(scenario, "stress"));
         var namedCases = new NamedCaseBinder(keys, stress).Read(scenario);
         CheckColumnCollisions();
+        CampaignSize.CheckMarkets(scenario, _instances, Problems);
         LinkSeries();
         var ordered = AssetClassDefaults.Apply(SlotNames.Resolve(
             [.. _instances.OrderBy(i => i.Kind.Stage).ThenBy(i => i.Name, StringComparer.Ordinal)]));

@@ -33,6 +33,12 @@ internal sealed class SlotChecks(
     /// <param name="problems">The collector of errors.</param>
     public void Check(Sweep sweep, StressCaseSet stressCases, SpecMap root, DiagnosticBag problems)
     {
+        // This is the first check that repeats its work for every variant of the scenario.
+        if (!CampaignSize.CheckVariants(root, system.Instances.Count, sweep, stressCases, problems))
+        {
+            return;
+        }
+
         Axis[] axes = [.. sweep.Axes.Concat(stressCases.Axes).Where(a => a.Target == AxisTarget.Slot)];
         _slotParameterAxes = [.. sweep.Axes.Concat(stressCases.Axes).SelectMany(axis => axis.Members)
             .Where(a => a.Target == AxisTarget.SlotParameter)];
@@ -50,8 +56,7 @@ internal sealed class SlotChecks(
             return;
         }
 
-        var count = Math.Min(slotCombinations, MaxCombinations);
-        var cells = Enumerable.Range(0, (int)count).Select(c => GetCombination(axes, c));
+        var cells = Enumerable.Range(0, CountCombinations(axes)).Select(c => GetCombination(axes, c));
         var extraCells = sweep.ExtraCells.Select(
             cell => sweep.Axes.Zip(cell).Where(a => a.First.Target == AxisTarget.Slot)
             .SelectMany(a => GetAssignments(a.First, a.Second)).ToArray());
@@ -68,6 +73,10 @@ internal sealed class SlotChecks(
             }
         }
     }
+
+    /// <summary>Returns the number of combinations of varied slots that are checked.</summary>
+    public static int CountCombinations(Axis[] slotAxes) =>
+        (int)Math.Min(slotAxes.Aggregate(1.0, (product, axis) => product * axis.Levels), MaxCombinations);
 
     private static string Describe(SlotAssignment[] assignments) =>
         string.Join(" and ", assignments.Select(n => $"{n.Owner}.{n.Slot} = {n.Instance}"));

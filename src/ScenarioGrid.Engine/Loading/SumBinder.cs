@@ -16,7 +16,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="cases">The measures of the named cases.</param>
 /// <param name="find">Returns the index of a measure by name, or null after reporting an error.</param>
 internal sealed class SumBinder(
-    BoundScenario system, KeyReader keys, ValueReader values, double horizon, List<MeasureSpec> all,
+    BoundScenario system, KeyReader keys, ValueReader values, double horizon, MeasureList all,
     CaseMeasures cases, Func<SpecScalar, string, string, int?> find)
 {
     /// <summary>Name of the measure that totals the cost breakdown.</summary>
@@ -56,7 +56,6 @@ internal sealed class SumBinder(
     /// <returns>The measure indices of the causes.</returns>
     public IReadOnlyList<int> ReadCosts(SpecMap? map)
     {
-        var first = all.Count;
         var errorsBefore = keys.Problems.Count;
         if (map is not null && map.TryGetEntry(Total, out var reserved))
         {
@@ -64,7 +63,7 @@ internal sealed class SumBinder(
                 $"{Diagnostic.Quote(Total)} is reserved for the total of all entries; rename this entry");
         }
 
-        if (map is { Entries.Count: > 0 } && all.Exists(m => SafeName.HaveSameColumn(m.Name, Total)))
+        if (map is { Entries.Count: > 0 } && all.FindWithColumnOf(Total) is not null)
         {
             keys.Problems.Add(map, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(Total)} is reserved for the total of the costs; rename the sum under 'measures'");
@@ -78,7 +77,7 @@ internal sealed class SumBinder(
             return [];
         }
 
-        int[] causes = [.. map.Entries.Select(e => all.FindIndex(first, m => m.Name == e.Key))];
+        int[] causes = [.. map.Entries.Select(e => all.IndexOf(e.Key))];
         foreach (var cause in causes.Where(c => !all[c].Port.Unit.IsCompatibleWith(Usd.Info)))
         {
             keys.Problems.Add(map, "UNIT", $"{all[cause].Name} is {all[cause].Port.Unit.Name}; costs must be in USD");
@@ -107,7 +106,7 @@ internal sealed class SumBinder(
         var measures = terms.SelectMany(t => t.Measures).Select(m => all[m.Measure]);
         if (system.Locations.ContainsKey(entry.Key)
             || ReservedColumns.Contains(entry.Key, StringComparer.OrdinalIgnoreCase)
-            || all.Any(m => SafeName.HaveSameColumn(m.Name, entry.Key)))
+            || all.FindWithColumnOf(entry.Key) is not null)
         {
             keys.Problems.Add(sum.File, entry.Line, entry.Column, "DUPLICATE_NAME",
                 $"{Diagnostic.Quote(entry.Key)} is already the name of an instance, a measure or a result column");
@@ -158,7 +157,7 @@ internal sealed class SumBinder(
         };
         var owners = terms.Select(term => all[term.Measure].Instance)
             .Concat(priced.Select(parameter => parameter.Instance))
-            .Concat(figures.Select(figure => all.First(known => known.Name == figure.Name).Instance));
+            .Concat(figures.Select(figure => all.Get(figure.Name).Instance));
         return new MeasureSpec(name, owners.First(), sumPort)
         {
             Terms = [.. terms.Select(t => t.Measure)], Factors = [.. terms.Select(t => t.Factor)],
@@ -242,7 +241,7 @@ internal sealed class SumBinder(
         var dot = name.IndexOf('.', StringComparison.Ordinal);
         var owner = system.Instances.Index().FirstOrDefault(i => dot > 0 && i.Item.Name == name[..dot]);
         var setting = owner.Item?.Kind.IndexOf(name[(dot + 1)..]) ?? -1;
-        if (setting >= 0 && all.All(m => m.Name != name)
+        if (setting >= 0 && all.IndexOf(name) < 0
             && owner.Item!.Kind.Parameters[setting].Unit is { } settingUnit)
         {
             return WithPriceUnit(new Term(name, settingUnit, [], [new PricedParameter(owner.Index, setting, factor)]));

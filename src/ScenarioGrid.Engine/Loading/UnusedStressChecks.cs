@@ -21,11 +21,12 @@ internal static class UnusedStressChecks
 
         var uncertain = stressCases.Axes.Where(axis => axis.Target == AxisTarget.Instance).SelectMany(a => a.Members);
         var stressed = campaign.Shocks.SelectMany(shock => shock.Targets).Concat(uncertain.Select(axis => axis.Owner));
-        var unused = campaign.Instances.Select(instance => instance.Name).Except(FindUsed(campaign));
-        foreach (var name in unused.Intersect(stressed))
+        var unused = campaign.Instances.Select(spec => spec.Name).Except(FindUsed(campaign));
+        foreach (var instance in unused.Intersect(stressed))
         {
-            problems.Warn(system.Locations[name], "NO_EFFECT", $"the stress on {name} tests nothing, because no "
-                + $"protocol, limit or objective uses {name}; connect it, or remove it and its stress");
+            problems.WarnAbout(system.Locations[instance], "NO_EFFECT", instance, name =>
+                $"the stress on {name} tests nothing, because no protocol, limit or objective uses {name}; "
+                + "connect it, or remove it and its stress");
         }
     }
 

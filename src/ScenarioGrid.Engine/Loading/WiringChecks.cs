@@ -88,11 +88,12 @@ internal sealed class WiringChecks(
     /// <summary>Reports attackers that borrow from a lender which does not name the asset that they pledge.</summary>
     private void CheckAttackAssets(IReadOnlyList<InstanceSpec> instances)
     {
+        var byName = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
         var errors =
             from instance in instances
             from slot in instance.Kind.Slots
             from target in instance.Slots.GetValueOrDefault(slot.Name, [])
-            let message = FactorBinder.FindMissingAttackAsset(slot, instances.First(other => other.Name == target))
+            let message = FactorBinder.FindMissingAttackAsset(slot, byName[target])
             where message is not null
             select (Location: FindLocation(instance.Name, slot.Name, target), Message: message);
         foreach (var (location, message) in errors)

@@ -16,6 +16,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     private const double MaxShare = 1.001;
 
     private readonly Lazy<Instance[]> _instances = new(() => Start(plan.Campaign, settings));
+    private readonly Lazy<HashSet<int>> _robbed = new(() => StressReach.FindRobbed(plan.Campaign));
 
     /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
     public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
@@ -23,8 +24,11 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         && IsExposed(campaign, limit.Measure, limit.AdverseSign);
 
     /// <summary>Returns true if a path that loses an exposure moves a measure upwards (1) or downwards (-1).</summary>
-    public static bool IsExposed(Campaign campaign, int measure, int sign) =>
-        GetTerms(campaign, measure).Any(term => IsExposed(campaign, term.Measure, sign * term.Factor));
+    public static bool IsExposed(Campaign campaign, int measure, int sign)
+    {
+        var robbed = new Lazy<HashSet<int>>(() => StressReach.FindRobbed(campaign));
+        return GetTerms(campaign, measure).Any(term => IsExposed(term.Measure, sign * term.Factor, robbed));
+    }
 
     /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
     public double GetLargest(IEnumerable<int> instances) =>
@@ -53,7 +57,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         var isComplete = true;
         foreach (var (term, factor) in GetTerms(campaign, measure))
         {
-            if (!IsExposed(campaign, term, sign * factor))
+            if (!IsExposed(term, sign * factor, _robbed))
             {
                 isComplete = false;
                 continue;
@@ -67,7 +71,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         return isComplete ? new WorstPath(extreme) : new WorstPath(increment, IsIncrement: true);
     }
 
-    private static bool IsExposed(Campaign campaign, MeasureSpec measure, double direction)
+    private static bool IsExposed(MeasureSpec measure, double direction, Lazy<HashSet<int>> robbed)
     {
         var port = measure.Port;
         if (direction <= 0)
@@ -75,8 +79,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
             return IsShare(port) && port.Low == 0;
         }
 
-        return IsShare(port) || port.HasExposure
-            || (port.IsExpectedLoss && StressReach.CanRob(campaign, campaign.Instances[measure.Instance]));
+        return IsShare(port) || port.HasExposure || (port.IsExpectedLoss && robbed.Value.Contains(measure.Instance));
     }
 
     private static IEnumerable<(MeasureSpec Measure, double Factor)> GetTerms(Campaign campaign, int measure) =>

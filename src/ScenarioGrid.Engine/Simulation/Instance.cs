@@ -48,9 +48,6 @@ public sealed class Instance
     /// <summary>The parameter values with which the component was created.</summary>
     internal double[] ParameterValues { get; private set; } = [];
 
-    /// <summary>The lanes of all ports, in the order of the ports.</summary>
-    internal IReadOnlyList<Lane> AllLanes => _allLanes;
-
     private Span<double> UsedMemory => _memory.Span[.._length];
 
     /// <summary>

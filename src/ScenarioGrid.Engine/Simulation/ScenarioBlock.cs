@@ -21,7 +21,7 @@ public sealed class ScenarioBlock
     private readonly InboxSum[][] _quoteInboxes;
     private readonly InboxSum[][] _claimInboxes;
     private readonly bool[] _claimsDepth;
-    private readonly List<DelayedOutput> _delays = [];
+    private readonly OrderedDictionary<Lane, DelayedOutput> _delays = [];
     private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
     private readonly double[] _settings;
@@ -50,8 +50,9 @@ public sealed class ScenarioBlock
             box => SharedDepth.IsClaim(instances[box.To.Instance].Kind.Ports[box.To.Port]));
         var inboxes = boxes[false].ToLookup(box => box.To.Instance, CreateSum);
         var claims = boxes[true].ToLookup(box => box.To.Instance, CreateSum);
-        var claimPhases = wiring.Phases.Where(phase => phase.Action == PhaseAction.ClaimDepth).ToList();
-        _claimsDepth = [.. instances.Select((_, i) => claimPhases.Exists(phase => phase.Instances.Contains(i)))];
+        var claimants = wiring.Phases.Where(phase => phase.Action == PhaseAction.ClaimDepth)
+            .SelectMany(phase => phase.Instances).ToHashSet();
+        _claimsDepth = [.. instances.Select((_, i) => claimants.Contains(i))];
         _claimInboxes = [.. instances.Select((_, i) => claims[i].ToArray())];
         _quoteInboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => IsReadByQuote(i, b)).ToArray())];
         _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
@@ -275,7 +276,7 @@ public sealed class ScenarioBlock
 
     private void CopyDelays()
     {
-        foreach (var delay in _delays)
+        foreach (var (_, delay) in _delays)
         {
             delay.Copy();
         }
@@ -440,11 +441,10 @@ public sealed class ScenarioBlock
             return lane;
         }
 
-        var known = _delays.Find(d => d.Original == lane);
-        if (known is null)
+        if (!_delays.TryGetValue(lane, out var known))
         {
             known = new DelayedOutput(lane);
-            _delays.Add(known);
+            _delays.Add(lane, known);
         }
 
         return known.Copied;

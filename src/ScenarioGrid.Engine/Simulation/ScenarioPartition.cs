@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -17,6 +18,7 @@ public sealed class ScenarioPartition
     private readonly ScenarioBlock _block;
     private readonly int[] _owned;
     private readonly int[] _ownedMeasures;
+    private readonly Func<int, bool> _isOwned;
 
     /// <summary>Creates a partition at the start of a block.</summary>
     /// <param name="plan">The plan of one named case.</param>
@@ -31,10 +33,11 @@ public sealed class ScenarioPartition
         ScenarioFactory.CheckRules(plan, settings);
         _block = ScenarioFactory.StartBlock(plan, settings, ScenarioFactory.CreateInstances(plan), block, null);
         _block.CellPathCount = paths;
-        _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(i => GetOwner(i, parts) == part)];
+        _isOwned = instance => GetOwner(instance, parts) == part;
+        _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(_isOwned)];
         _ownedMeasures = [.. Enumerable.Range(0, plan.Campaign.Measures.Count)
             .Where(m => plan.Reads(plan.Campaign.Measures[m])
-                && _owned.Contains(plan.WiringVariants.ResolveMeasure(plan.Campaign.Measures[m], settings).Instance))];
+                && _isOwned(plan.WiringVariants.ResolveMeasure(plan.Campaign.Measures[m], settings).Instance))];
     }
 
     /// <summary>Returns the index of the partition that steps an instance.</summary>
@@ -52,6 +55,23 @@ public sealed class ScenarioPartition
             .OrderBy(a => a.Instance).ThenBy(a => a.Port).ThenBy(a => a.Item)];
     }
 
+    /// <summary>Returns a bound on the bytes that a partition sends or receives at once, in the first cell.</summary>
+    public static long EstimateMessageBytes(ScenarioPlan plan)
+    {
+        const int HeaderBytes = 12;
+        var settings = plan.Cells.Settings(0);
+        var instances = ScenarioFactory.CreateInstances(plan);
+        ScenarioFactory.Bind(plan, settings, instances, Vec.MaxWidth);
+        var rowBytes = (long)sizeof(double) * plan.GetPaddedPathCount(0) + HeaderBytes;
+
+        // With a partition for each instance, every wire crosses a boundary.
+        var rows = GetBoundaryLanes(plan, settings, parts: instances.Length).ToLookup(
+            lane => lane.Instance, lane => instances[lane.Instance].Lanes[lane.Port][lane.Item].Rows);
+        var phases = plan.WiringVariants.GetWiring(settings).Phases;
+        var largestPhase = phases.Max(phase => phase.Instances.SelectMany(instance => rows[instance]).Sum());
+        return rowBytes * Math.Max(largestPhase, plan.Campaign.Measures.Count(plan.Reads));
+    }
+
     /// <summary>Overwrites a mirrored lane.</summary>
     public void Receive(LaneAddress address, ReadOnlySpan<double> values) =>
         values.CopyTo(_block.LaneAt(address).AllRows);
@@ -67,7 +87,7 @@ public sealed class ScenarioPartition
             _block.BeginTick(tick);
         }
 
-        foreach (var instance in Phases[phase].Instances.Where(_owned.Contains))
+        foreach (var instance in Phases[phase].Instances.Where(_isOwned))
         {
             _block.Advance(Phases[phase].Action, instance, tick);
         }

@@ -26,6 +26,10 @@ public sealed class ScenarioPlan
     /// <summary>Every single setting that varies, with the position of its axis.</summary>
     private readonly (int Position, Axis Axis)[] _members;
 
+    /// <summary>The same settings by the name of their owner, or null if one reaches its owner through a slot.
+    /// </summary>
+    private readonly ILookup<string, (int Position, Axis Axis)>? _membersByOwner;
+
     private readonly bool _sweepsSchedule;
     private readonly double[][] _cholesky;
 
@@ -48,6 +52,8 @@ public sealed class ScenarioPlan
         _times = StressTimes.Of(campaign);
         Axes = [.. Cells.Axes, .. campaign.StressCases.Axes];
         _members = [.. Axes.Index().SelectMany(a => a.Item.Group ?? [a.Item], (a, member) => (a.Index, member))];
+        var setsOccupant = _members.Any(member => member.Axis.Target == AxisTarget.SlotParameter);
+        _membersByOwner = setsOccupant ? null : _members.ToLookup(member => member.Axis.Owner, StringComparer.Ordinal);
         _sweepsSchedule = Axes.Any(a => a.Target == AxisTarget.Schedule);
         WiringVariants = new WiringVariants(campaign, Axes, withoutFeedback);
         _cholesky = ComputeCholeskyFactor(campaign.Correlations, []);
@@ -187,7 +193,7 @@ public sealed class ScenarioPlan
     {
         var spec = Campaign.Instances[instance];
         var values = spec.Values;
-        foreach (var (position, axis) in _members)
+        foreach (var (position, axis) in _membersByOwner?[spec.Name] ?? _members)
         {
             var parameter = position < settings.Length ? FindParameter(axis, spec, settings) : -1;
             if (parameter >= 0)
@@ -273,7 +279,7 @@ public sealed class ScenarioPlan
         ArgumentNullException.ThrowIfNull(spec);
         ArgumentNullException.ThrowIfNull(settings);
         var values = (double[])spec.Values.Clone();
-        foreach (var (position, axis) in _members)
+        foreach (var (position, axis) in _membersByOwner?[spec.Name] ?? _members)
         {
             if (position < settings.Length && axis.Target == AxisTarget.Shock && axis.Owner == spec.Name)
             {

@@ -40,13 +40,13 @@ public sealed class ShockSchedule
     /// <param name="pushed">The stress inputs that instances also modify, after the shocks have been applied.</param>
     public ShockSchedule(IReadOnlyList<Entry> entries, IReadOnlyList<Instance> instances, IEnumerable<Lane> pushed)
     {
+        var byName = instances.ToDictionary(instance => instance.Name, StringComparer.Ordinal);
         foreach (var group in entries.GroupBy(e => (e.Target, e.StressInput)))
         {
-            var instance = instances.First(i => i.Name == group.Key.Target);
-            _inputs.Add(new ShockedInput(instance.Port(group.Key.StressInput)[0], [.. group]));
+            _inputs.Add(new ShockedInput(byName[group.Key.Target].Port(group.Key.StressInput)[0], [.. group]));
         }
 
-        var withoutShocks = pushed.Where(p => _inputs.All(d => d.Input != p));
+        var withoutShocks = pushed.Except(_inputs.Select(shocked => shocked.Input));
         _inputs.AddRange(withoutShocks.Select(p => new ShockedInput(p, [])).ToArray());
     }
 

@@ -22,7 +22,6 @@ internal sealed class GridScheduler
     /// <summary>The default tick as a multiple of the limit under stress, for random market moves.</summary>
     private const int CalmTickMultiple = 10;
 
-    private readonly Campaign _campaign;
     private readonly double _horizon;
     private readonly List<(InstanceNeeds Attack, OnsetRange Onsets)> _attacks;
 
@@ -30,8 +29,8 @@ internal sealed class GridScheduler
     /// <param name="ownCase">The only case whose components count, or null if those of all settings do.</param>
     public GridScheduler(Campaign campaign, ProbedCase? ownCase = null)
     {
-        _campaign = campaign;
         _horizon = campaign.Grid.Horizon;
+        ReplaysPrices = campaign.Instances.Any(instance => instance.Kind.Replay is not null);
         var blockPaths = ownCase?.BlockPaths ?? Vec.MaxWidth;
         var plan = new ScenarioPlan(campaign with { Measures = [] }, blockPaths)
         {
@@ -62,7 +61,7 @@ internal sealed class GridScheduler
     public bool HasStress => Shocks.Count + _attacks.Count > 0;
 
     /// <summary>True if recorded prices are replayed. They are a stress that lasts for the whole horizon.</summary>
-    public bool ReplaysPrices => _campaign.Instances.Any(instance => instance.Kind.Replay is not null);
+    public bool ReplaysPrices { get; }
 
     /// <summary>Returns a changed campaign with the grid that loading it from a file would give.</summary>
     /// <param name="campaign">The changed campaign.</param>

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using ScenarioGrid.Engine.Diagnostics;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -16,7 +15,7 @@ namespace ScenarioGrid.Engine.Yaml;
 public sealed class SpecReader
 {
     /// <summary>Maximum number of nodes in a file, including lists and maps.</summary>
-    public const int MaxNodes = 20_000;
+    public const int MaxNodes = 320_000;
 
     /// <summary>Maximum number of lists and maps that may enclose a value.</summary>
     private const int MaxDepth = 32;
@@ -44,7 +43,7 @@ public sealed class SpecReader
 
     /// <summary>Parses a file in the supported subset of YAML.</summary>
     /// <param name="fileName">Name for messages.</param>
-    /// <param name="bytes">UTF-8 text of at most 256 KiB.</param>
+    /// <param name="bytes">UTF-8 text of at most <see cref="SpecText.MaxBytes"/> bytes.</param>
     /// <param name="problems">The collector of errors.</param>
     /// <returns>
     /// The root, or null if no usable tree could be built. A tree may be returned despite errors such as duplicate keys
@@ -84,7 +83,7 @@ public sealed class SpecReader
         }
     }
 
-    /// <summary>Reports all lines that are indented with a tab, provided that the parser has reached one.</summary>
+    /// <summary>Reports the lines that are indented with a tab, provided that the parser has reached one.</summary>
     /// <remarks>The parser accepts some of these lines, and its errors for the others may not mention tabs.</remarks>
     /// <returns>True if an error was reported.</returns>
     private bool ReportIndentationTabs()
@@ -100,6 +99,10 @@ public sealed class SpecReader
             {
                 _problems.Add(_file, line, text.IndexOf('\t') + 1, "YAML", "tab used for indentation; use spaces");
                 hasTabs = true;
+                if (_problems.Count >= DiagnosticBag.MaxErrors)
+                {
+                    break;
+                }
             }
         }
 
@@ -146,7 +149,7 @@ public sealed class SpecReader
         var (line, column) = GetLocation(node.Start);
         if (++_nodes > MaxNodes)
         {
-            Add(node, "SPEC_NODES", string.Create(CultureInfo.InvariantCulture, $"more than {MaxNodes} values"));
+            Add(node, "SPEC_NODES", $"more than {MaxNodes} values; use fewer instances or settings");
             throw new ParsingAbortedException();
         }
 

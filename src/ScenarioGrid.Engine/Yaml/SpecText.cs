@@ -10,8 +10,8 @@ namespace ScenarioGrid.Engine.Yaml;
 /// <summary>The decoder of file bytes into text that is safe to display and has LF line endings.</summary>
 public static partial class SpecText
 {
-    /// <summary>Maximum file size in bytes.</summary>
-    public const int MaxBytes = 256 * 1024;
+    /// <summary>Maximum size of a campaign's text in bytes, in a file and on a cluster.</summary>
+    public const int MaxBytes = 4 << 20;
 
     // LF and tab are allowed. U+2028, U+2029 and U+FEFF would make editors and parsers disagree on line numbers.
     private static readonly SearchValues<char> Controls = SearchValues.Create(
@@ -25,7 +25,8 @@ public static partial class SpecText
     {
         if (bytes.Length > MaxBytes)
         {
-            problems.Add(file, 1, 1, "SPEC_SIZE", $"the file has {bytes.Length} bytes; the maximum is {MaxBytes}");
+            problems.Add(file, 1, 1, "SPEC_SIZE", $"the file has {bytes.Length} bytes; the maximum is {MaxBytes}; "
+                + "use fewer instances or settings");
             return null;
         }
 

@@ -298,7 +298,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         }
 
         long[] withdrawn = [.. request.Held.Select(held => held.Id).Where(id => !silo.Assignments.ContainsKey(id))];
-        var granted = _tracker.Grant(silo, [.. offers.Take(request.FreeWorkers)]);
+        var granted = _tracker.Grant(silo, TaskOffer.FitIntoResponse(offers.Take(request.FreeWorkers)));
         return new TakeResponse(granted, withdrawn, offers.Count - granted.Length);
     }
 

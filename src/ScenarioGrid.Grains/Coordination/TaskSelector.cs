@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Coordination;
@@ -19,6 +20,13 @@ internal sealed record TaskOffer(OpenShard Shard, int[] Indices, ActiveAssignmen
     /// <remarks>A takeover starts before the death of the previous holder is recorded, so it counts that one too.
     /// </remarks>
     public bool IsSuspect => Deaths + (IsTakeover ? 1 : 0) >= TaskFailures.SuspectDeaths;
+
+    /// <summary>The approximate size of the assignment in a message. The JSON of a case is ASCII.</summary>
+    private int Bytes => sizeof(long) * Indices.Length + (Shard.Case?.Request.Length ?? 0);
+
+    /// <summary>Returns the first offers that fit into one response. The silo asks again for the others.</summary>
+    public static TaskOffer[] FitIntoResponse(IEnumerable<TaskOffer> offers) =>
+        MessageSize.TakeFitting(offers, offer => offer.Bytes);
 }
 
 /// <summary>The scheduling policy, which chooses the next tasks for a silo.</summary>

@@ -14,8 +14,9 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
     /// <summary>The lanes that one partition writes and another reads.</summary>
     private IReadOnlyList<LaneAddress> _boundary = [];
 
-    /// <summary>The indices in <see cref="_boundary"/> of the lanes that this partition writes.</summary>
-    private int[] _ownedLanes = [];
+    /// <summary>The indices in <see cref="_boundary"/> of the lanes that this partition writes in each phase.
+    /// </summary>
+    private int[][] _sentLanes = [];
 
     /// <summary>The partition. It exists only in the activation on which <see cref="Start"/> was called.</summary>
     private ScenarioPartition Partition => _partition ?? throw new GridException(
@@ -29,8 +30,10 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
         await ComputeAsync(() =>
             _partition = new ScenarioPartition(plan, settings, paths, block, partition, partitionCount));
         _boundary = ScenarioPartition.GetBoundaryLanes(plan, settings, partitionCount);
-        _ownedLanes = [.. Enumerable.Range(0, _boundary.Count)
-            .Where(b => ScenarioPartition.GetOwner(_boundary[b].Instance, partitionCount) == partition)];
+        var owned = Enumerable.Range(0, _boundary.Count)
+            .Where(b => ScenarioPartition.GetOwner(_boundary[b].Instance, partitionCount) == partition)
+            .ToLookup(b => _boundary[b].Instance);
+        _sentLanes = [.. Partition.Phases.Select(phase => phase.Instances.SelectMany(i => owned[i]).ToArray())];
         return GrainContext.Address.SiloAddress!;
     }
 
@@ -46,8 +49,7 @@ internal sealed class PartitionGrain(PlanCache plans, ComputePool compute) : Gra
             }
 
             partition.Step(tick, phase);
-            sent = [.. _ownedLanes.Where(b => partition.Phases[phase].Instances.Contains(_boundary[b].Instance))
-                .Select(b => new LaneBlock(b, partition.Send(_boundary[b])))];
+            sent = Array.ConvertAll(_sentLanes[phase], b => new LaneBlock(b, partition.Send(_boundary[b])));
         });
         return sent;
     }

@@ -107,9 +107,12 @@ public sealed class PlanCache(
         var tables = await repository.Tables.LoadAsync(owner, TableReferences.Find(submission.Text));
         var campaign = CampaignFile.Read(
             "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, diagnostics, tables);
-        return campaign is not null
+        var plan = campaign is not null
             ? new ScenarioPlan(campaign, submission.BlockPaths)
             : throw new GridException(GridErrorCode.Invalid, diagnostics.ToString());
+        return MessageSize.Check(plan, submission.IsPartitioned) is { } problem
+            ? throw new GridException(GridErrorCode.Invalid, problem)
+            : plan;
     }
 
     private async Task<CachedPlan> FindAsync(string campaign, string contentHash)

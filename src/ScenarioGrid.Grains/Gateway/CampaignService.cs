@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
@@ -27,7 +28,7 @@ internal sealed class CampaignService(
 
     private const int PageSize = 32;
     private const int MaxPageBytes = 4 << 20;
-    private const int MaxTextLength = 256 * 1024;
+    private const int MaxTextLength = SpecText.MaxBytes;
 
     private readonly CampaignIds _ids = new(campaigns);
 

@@ -1,5 +1,6 @@
 using Orleans.Concurrency;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
 
 namespace ScenarioGrid.Grains.Gateway;
 
@@ -31,6 +32,9 @@ internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICa
 
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         service.GetDecisionAsync(campaign, caller);
+
+    public async Task<byte[]> GetDecisionPartAsync(string campaign, int offset, Caller caller) =>
+        [.. (await service.GetDecisionAsync(campaign, caller)).Skip(offset).Take(MessageSize.BatchBytes)];
 
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
         service.GetMapAsync(campaign, caller);

@@ -4,6 +4,7 @@ using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Grains.Settings;
 using static ScenarioGrid.Grains.Monitors.MonitorCampaigns;
 
@@ -14,7 +15,7 @@ internal sealed class MonitorService(
     IGrainFactory grains, ICampaignService campaignService, MonitorCampaigns campaigns, MonitorArchive archive,
     MonitorServices services, RequestQueue queue) : IMonitorService
 {
-    private const int MaxTextLength = 256 * 1024;
+    private const int MaxTextLength = SpecText.MaxBytes;
     private const int MaxWebhooks = 8;
     private const int MaxHistoryCount = 500;
     private const int TokenLength = 10;

@@ -12,9 +12,6 @@ namespace ScenarioGrid.Grains.Scheduling;
 /// <param name="closed">Is cancelled when the outcomes are no longer needed.</param>
 internal sealed class ResultOutbox(string key, WorkerServices services, CancellationToken closed)
 {
-    /// <summary>The size of the results in one call. It is well below the limit of an Orleans message.</summary>
-    public const int MaxMessageBytes = 2 << 20;
-
     private const int MaxOutcomes = 4096;
 
     /// <summary>The interval for the results of unfinished assignments, and for repeating a failed call.</summary>
@@ -77,10 +74,7 @@ internal sealed class ResultOutbox(string key, WorkerServices services, Cancella
     {
         for (var first = 0; first < outcomes.Count;)
         {
-            var bytes = 0L;
-            var fitting = outcomes.Skip(first).Take(MaxOutcomes)
-                .TakeWhile(outcome => (bytes += outcome.Result.Length) <= MaxMessageBytes);
-            TaskOutcome[] message = [.. fitting.DefaultIfEmpty(outcomes[first])];
+            var message = MessageSize.TakeFitting(outcomes.Skip(first).Take(MaxOutcomes), item => item.Result.Length);
             first += message.Length;
             yield return message;
         }
@@ -91,11 +85,11 @@ internal sealed class ResultOutbox(string key, WorkerServices services, Cancella
         var silo = services.Silo.Name;
         try
         {
-            if (message is [{ Result.Length: > MaxMessageBytes } large])
+            if (message is [{ Result.Length: > MessageSize.BatchBytes } large])
             {
-                foreach (var (index, part) in large.Result.Chunk(MaxMessageBytes).Index())
+                foreach (var (index, part) in large.Result.Chunk(MessageSize.BatchBytes).Index())
                 {
-                    var offset = index * MaxMessageBytes;
+                    var offset = index * MessageSize.BatchBytes;
                     await services.Runtime.CallCoordinator(key, grain => grain.Upload(silo, offset, part));
                 }
 

@@ -30,6 +30,9 @@ public static class CorrelationMatrix
     /// <summary>Eigenvalues below this are raised to it.</summary>
     public const double MinEigenvalue = 1e-8;
 
+    /// <summary>An eigenvalue that exceeds <see cref="MinEigenvalue"/> by far more than rounding error.</summary>
+    private const double SafeEigenvalue = 1e-6;
+
     private const int JacobiIterations = 60;
 
     /// <summary>
@@ -41,14 +44,23 @@ public static class CorrelationMatrix
     public static double[][]? CholeskyFactor(double[][] matrix)
     {
         ArgumentNullException.ThrowIfNull(matrix);
-        var (values, vectors) = Decompose(matrix);
-        var smallest = values.DefaultIfEmpty(1).Min();
-        if (smallest < RejectionEigenvalue)
+        // The work is cubic in the size of the matrix, and most markets of a large scenario have no correlations.
+        var correlated = FindCorrelated(matrix);
+        if (Factorise(Select(matrix, correlated)) is not { } part)
         {
             return null;
         }
 
-        return Cholesky(smallest < MinEigenvalue ? ClipEigenvalues(values, vectors) : matrix);
+        var factor = CreateIdentity(matrix.Length);
+        foreach (var (i, row) in correlated.Index())
+        {
+            foreach (var (j, column) in correlated.Index())
+            {
+                factor[row][column] = part[i][j];
+            }
+        }
+
+        return factor;
     }
 
     /// <summary>Returns the smallest eigenvalue of a symmetric matrix.</summary>
@@ -74,7 +86,48 @@ public static class CorrelationMatrix
         return pairs.Length == 0 ? [] : [.. pairs.Where(p => Term(p.i, p.j) < 0.1 * Term(pairs[0].i, pairs[0].j))];
     }
 
-    private static double[][] Cholesky(double[][] matrix)
+    private static int[] FindCorrelated(double[][] matrix) => [.. Enumerable.Range(0, matrix.Length)
+        .Where(row => matrix[row].AsSpan().Count(0.0) < matrix.Length - 1)];
+
+    private static double[][] Select(double[][] matrix, int[] indices) =>
+        Array.ConvertAll(indices, row => Array.ConvertAll(indices, column => matrix[row][column]));
+
+    private static double[][] CreateIdentity(int size)
+    {
+        var identity = new double[size][];
+        for (var i = 0; i < size; i++)
+        {
+            identity[i] = new double[size];
+            identity[i][i] = 1;
+        }
+
+        return identity;
+    }
+
+    private static double[][]? Factorise(double[][] matrix)
+    {
+        if (IsWellConditioned(matrix))
+        {
+            return Cholesky(matrix);
+        }
+
+        var (values, vectors) = Decompose(matrix);
+        var smallest = values.Min();
+        if (smallest < RejectionEigenvalue)
+        {
+            return null;
+        }
+
+        return Cholesky(smallest < MinEigenvalue ? ClipEigenvalues(values, vectors) : matrix);
+    }
+
+    /// <summary>Returns true if no eigenvalue needs clipping. This is far cheaper than computing them.</summary>
+    /// <remarks>All eigenvalues exceed a shift if the matrix less that shift has a factor with a positive diagonal.
+    /// </remarks>
+    private static bool IsWellConditioned(double[][] matrix) =>
+        Cholesky(matrix, shift: SafeEigenvalue).Index().All(row => row.Item[row.Index] > 0);
+
+    private static double[][] Cholesky(double[][] matrix, double shift = 0)
     {
         var n = matrix.Length;
         var factor = new double[n][];
@@ -83,7 +136,7 @@ public static class CorrelationMatrix
             factor[row] = new double[n];
             for (var column = 0; column <= row; column++)
             {
-                var rest = matrix[row][column];
+                var rest = row == column ? matrix[row][column] - shift : matrix[row][column];
                 for (var k = 0; k < column; k++)
                 {
                     rest -= factor[row][k] * factor[column][k];
@@ -130,8 +183,7 @@ public static class CorrelationMatrix
         ArgumentNullException.ThrowIfNull(matrix);
         var n = matrix.Length;
         double[][] a = [.. matrix.Select(r => r.ToArray())];
-        double[][] vectors = [.. Enumerable.Range(0, n).Select(i =>
-            Enumerable.Range(0, n).Select(j => i == j ? 1.0 : 0.0).ToArray())];
+        var vectors = CreateIdentity(n);
         for (var iteration = 0; iteration < JacobiIterations; iteration++)
         {
             for (var p = 0; p < n; p++)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using static ScenarioGrid.Models.Consistency.WiredAssets;
 
 namespace ScenarioGrid.Models.Consistency;
@@ -6,6 +7,9 @@ namespace ScenarioGrid.Models.Consistency;
 /// <remarks>The debt is a lower bound of the collateral that holds for any solvent book under any terms.</remarks>
 internal sealed class LoansFitSupplyAttribute : ConsistencyRuleAttribute
 {
+    /// <summary>The markets of each lender's collateral. Every token asks for those of every lender.</summary>
+    private static readonly ConditionalWeakTable<IWiredInstance, List<IWiredInstance>> Collateral = [];
+
     public override IEnumerable<(string Key, string Message)> Check(IWiredInstance instance)
     {
         if (!instance.IsStated("supply"))
@@ -29,6 +33,9 @@ internal sealed class LoansFitSupplyAttribute : ConsistencyRuleAttribute
 
     /// <remarks>The debt of a book is not stated, and may rest on other collateral.</remarks>
     private static bool LendsAgainst(IWiredInstance lender, IWiredInstance token) =>
-        lender.FindValue("debt") is not null && lender.IsStated("debt")
-        && FindMarkets(lender, WellKnownNames.Slots.Router).Distinct().SequenceEqual([token]);
+        lender.FindValue("debt") is not null && Collateral.GetValue(lender, FindCollateral) is [var only]
+        && only == token && lender.IsStated("debt");
+
+    private static List<IWiredInstance> FindCollateral(IWiredInstance lender) =>
+        [.. FindMarkets(lender, WellKnownNames.Slots.Router).Distinct()];
 }

@@ -31,7 +31,7 @@ internal static class CampaignKeywords
             + "default is one block.", "stressTick: 1m"),
         new("scenario.instances", "The components of the system by name, each with its kind, its settings and the "
             + "instances it depends on.", "pool: {kind: constant-product-venue, market: eth}"),
-        new("scenario.correlations", "Correlations between the returns of markets.",
+        new("scenario.correlations", "Correlations between the returns of markets. A longer list means all its pairs.",
             "- {between: [eth, btc], correlation: 0.8}"),
         new("scenario.stress", "The stress schedule: shocks, attacks and crises, with their start times.",
             "- {at: 1h, shock: price-jump, market: eth, size: -30 %}"),

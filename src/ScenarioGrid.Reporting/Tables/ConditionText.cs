@@ -39,7 +39,7 @@ public static class ConditionText
 
     internal static ParameterInfo FindParameter(Campaign campaign, AssumedRange input) =>
         campaign.Assumptions.FirstOrDefault(axis => axis.Sets(input.Key))?.Setting
-        ?? new CampaignInputs(campaign).Find(input.Owners[0], input.Parameter)!.Parameter;
+        ?? CampaignInputs.GetParameter(campaign, input.Owners[0], input.Parameter);
 
     private static string Name(Campaign campaign, AssumedRange input) =>
         SettingLabels.ToLowerCase(GetLabel(campaign, input));

@@ -435,13 +435,13 @@ public sealed class StarterCampaign
 
     internal static string[] FormatCorrelations(StarterFactor[] factors)
     {
-        var free = Array.FindAll(factors, factor => !factor.IsPegged);
-        var pairs =
-            from first in free.Index()
-            from second in free.Skip(first.Index + 1)
-            where first.Item.FittedMarket is null || second.FittedMarket is null
-            select $"    - {{between: [{Quote(first.Item.Market)}, {Quote(second.Market)}], correlation: 0.7}}";
-        string[] lines = ["  correlations:  # ASSUMED", .. pairs];
+        // The pairs of two fitted markets have their correlations in the file of the markets.
+        var free = factors.Where(factor => !factor.IsPegged)
+            .ToLookup(factor => factor.FittedMarket is not null, factor => Quote(factor.Market));
+        var mixedPairs = free[true].SelectMany(_ => free[false], (fitted, other) => $"{fitted}, {other}");
+        var groups = free[false].Count() > 1 ? mixedPairs.Prepend(string.Join(", ", free[false])) : mixedPairs;
+        var entries = groups.Select(markets => $"    - {{between: [{markets}], correlation: 0.7}}");
+        string[] lines = ["  correlations:  # ASSUMED", .. entries];
         return lines.Length > 1 ? lines : [];
     }
 

@@ -204,12 +204,10 @@ public sealed class ExchangeStarter(
 
     private IEnumerable<string> FormatCorrelations()
     {
-        var pairs =
-            from first in _factors.Index()
-            from second in _factors.Skip(first.Index + 1)
-            select $"[{first.Item.Prefix}-market, {second.Prefix}-market]";
-        var lines = pairs.Select(pair => $"    - {{between: {pair}, correlation: {Correlation}}}");
-        return _factors.Count > 1 ? lines.Prepend("  correlations:  # ASSUMED") : [];
+        var markets = string.Join(", ", _factors.Select(factor => $"{factor.Prefix}-market"));
+        return _factors.Count > 1
+            ? ["  correlations:  # ASSUMED", $"    - {{between: [{markets}], correlation: {Correlation}}}"]
+            : [];
     }
 
     private IEnumerable<string> FormatStress()

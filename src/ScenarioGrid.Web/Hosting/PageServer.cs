@@ -4,7 +4,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Security;
-using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Security;
 
@@ -16,8 +15,8 @@ public static class PageServer
     /// <summary>The time for which Ctrl-C waits for requests in progress.</summary>
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(2);
 
-    /// <summary>The size limit of a request. It allows for the URL encoding of a campaign file in a form.</summary>
-    private const int MaxBodyBytes = 4 * SpecText.MaxBytes;
+    /// <summary>The size limit of a request. It bounds the campaigns that the editor accepts.</summary>
+    private const int MaxBodyBytes = 1 << 20;
 
     /// <summary>Builds the server without starting it.</summary>
     /// <param name="runs">The runs to show.</param>

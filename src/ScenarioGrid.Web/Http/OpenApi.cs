@@ -42,7 +42,7 @@ internal static class OpenApi
             operation.RequestBody = new OpenApiRequestBody
             {
                 Required = true,
-                Description = "The campaign file, at most 256 KiB of UTF-8.",
+                Description = "The campaign file, at most 4 MiB of UTF-8.",
                 Content = new Dictionary<string, OpenApiMediaType> { ["application/yaml"] = text },
             };
             return Task.CompletedTask;
@@ -56,7 +56,7 @@ internal static class OpenApi
             operation.RequestBody = new OpenApiRequestBody
             {
                 Required = true,
-                Description = "At most 256 KiB of UTF-8. Unknown properties are rejected.",
+                Description = "At most 4 MiB of UTF-8. Unknown properties are rejected.",
                 Content = new Dictionary<string, OpenApiMediaType> { ["application/json"] = new() { Schema = schema } },
             };
         });

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Yaml;
+
 namespace ScenarioGrid.Web.Security;
 
 /// <summary>The rate, size and time limits of the HTTP server.</summary>
@@ -18,7 +20,7 @@ public sealed record HttpLimits
     public int MaxStreams { get; init; } = 4;
 
     /// <summary>Maximum size of a request body, in bytes.</summary>
-    public int MaxBodyBytes { get; init; } = 256 * 1024;
+    public int MaxBodyBytes { get; init; } = SpecText.MaxBytes;
 
     /// <summary>The timeout of a request. It does not apply to event streams.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromSeconds(10);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Scheduling;
 using Xunit.Abstractions;
 
@@ -294,10 +295,23 @@ public sealed class SchedulingTests(ITestOutputHelper output)
     public void A_result_that_is_larger_than_a_message_is_stored()
     {
         var simulation = new Simulation(
-            1, Sweep with { MinCells = 1, MaxCells = 1, EstimatesPerCell = ResultOutbox.MaxMessageBytes / 16 });
+            1, Sweep with { MinCells = 1, MaxCells = 1, EstimatesPerCell = MessageSize.BatchBytes / 16 });
 
         Assert.Null(simulation.Run());
         Assert.Equal(1, simulation.Store.Checker.Completed);
+    }
+
+    [Fact]
+    public void Cases_whose_requests_together_exceed_a_message_reach_all_workers_of_a_silo()
+    {
+        var small = Decision with { Silos = 1, Slots = 16, Cases = 12, CellSeconds = 5 };
+        var control = new Simulation(1, small);
+        var large = new Simulation(1, small with { RequestBytes = MessageSize.MaxBytes / 10 });
+
+        Assert.Null(control.Run());
+        Assert.Null(large.Run());
+        Assert.Equal(12, large.Store.Checker.StoredCases.Count);
+        Assert.InRange(large.Loop.Seconds, 0, control.Loop.Seconds + small.CellSeconds / 2);
     }
 
     /// <summary>Runs a simulation until some tasks have been computed.</summary>

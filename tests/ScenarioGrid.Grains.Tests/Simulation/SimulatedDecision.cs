@@ -42,13 +42,15 @@ internal sealed class SimulatedDecision(Simulation simulation, PlanCache plans) 
         Task.FromResult<byte[]?>(null);
 
     /// <summary>Asks for numbered cases, and returns true if all their results are correct.</summary>
-    private static async Task<bool> RunAsync(int first, int count, ICaseQueue cases, HashSet<string> authors)
+    private async Task<bool> RunAsync(int first, int count, ICaseQueue cases, HashSet<string> authors)
     {
+        string CreateRequest(int number) =>
+            number.ToString(CultureInfo.InvariantCulture).PadRight(simulation.Options.RequestBytes);
+
         var isRight = true;
         foreach (var round in Enumerable.Range(first, count).Chunk(CasesPerRound))
         {
-            var tasks = Array.ConvertAll(
-                round, n => new CaseTask(n.ToString(CultureInfo.InvariantCulture), Paths: 16, Step: "test"));
+            var tasks = Array.ConvertAll(round, n => new CaseTask(CreateRequest(n), Paths: 16, Step: "test"));
             cases.Enqueue(tasks);
             foreach (var (number, task) in round.Zip(tasks))
             {

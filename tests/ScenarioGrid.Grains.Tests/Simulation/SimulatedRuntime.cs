@@ -39,7 +39,7 @@ internal sealed class SimulatedRuntime(Simulation simulation, SimulatedSilo silo
 
     private async Task<T> CallGrain<T>(string key, Func<CampaignCoordinator, string, Task<T>> call, int bytes = 0)
     {
-        if (bytes > ResultOutbox.MaxMessageBytes)
+        if (bytes > MessageSize.BatchBytes)
         {
             Loop.ReportViolation($"a message carries {bytes} bytes of results");
         }
@@ -114,6 +114,12 @@ internal sealed class SimulatedRuntime(Simulation simulation, SimulatedSilo silo
         {
             // Each delivery of a message is a separate object.
             var response = await coordinator.TakeAsync(request with { });
+            var caseBytes = response.Assignments.Concat(request.Held).Sum(assignment => assignment.Case?.Length);
+            if (caseBytes > MessageSize.BatchBytes)
+            {
+                runtime.Loop.ReportViolation($"a request and its response carry {caseBytes} bytes of cases");
+            }
+
             foreach (var granted in response.Assignments)
             {
                 runtime.Checker.RecordGrant(key, request.Silo, granted);

@@ -44,6 +44,9 @@ public sealed record SimulationOptions
     /// <summary>Number of cases that the decision of each campaign needs.</summary>
     public int Cases { get; init; }
 
+    /// <summary>The length of the request of each case, in bytes.</summary>
+    public int RequestBytes { get; init; }
+
     /// <summary>Number of ranges of a divided cell, or 0 if no cell is expensive.</summary>
     public int Ranges { get; init; }
 

@@ -59,5 +59,5 @@ public sealed class RunForecastTests
         Assert.True(GetLeastSeconds(plain) >= GetLeastSeconds(plain with { Limits = [] }) + blockSeconds);
     }
 
-    private static RunForecast Predict(Campaign campaign) => new(campaign, pilot: [], firstRate: 1, sweepRate: 1);
+    private static RunForecast Predict(Campaign campaign) => new(campaign, pilot: [], rate: 1);
 }

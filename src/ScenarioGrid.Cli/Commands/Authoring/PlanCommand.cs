@@ -28,8 +28,8 @@ internal static class PlanCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("plan",
             "Estimate the size, memory and duration of a campaign.\n\n"
-            + "Times up to 24 configurations on 64 paths, and assumes idle cores. A run takes longer if it adds paths, "
-            + "or if attackers' tactics refute several recommendations. --workers predicts a cluster of that size, "
+            + "Times up to 24 configurations on 64 paths, and assumes idle cores. The time of the checks is a rough "
+            + "guess, and the output lists the work that it leaves out. --workers predicts a cluster of that size, "
             + "without the time of its messages.\n\n"
             + "Example: scenariogrid plan campaign.yaml");
         input.AddTo(command);
@@ -86,10 +86,12 @@ internal static class PlanCommand
         Terminal.WriteLine(Text($"paths      {campaign.PathsText} per configuration, in blocks of {plan.BlockPaths}"));
         terminal.WriteItem("time grid  ", campaign.Grid.Describe());
         Terminal.WriteLine($"scenario   {ValidateCommand.CountParts(campaign)}");
-        terminal.WriteItem("memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program");
+        terminal.WriteItem(
+            "memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program");
         terminal.WriteItem("CPU time   ", DescribeCpuTime(cost));
         terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(workers))} on {cores}");
         terminal.WriteItem("workers    ", DescribeUsefulWorkers(cost));
+        terminal.WriteItem("left out   ", DescribeOmissions(campaign, cost));
         Terminal.WriteLine();
     }
 
@@ -99,6 +101,9 @@ internal static class PlanCommand
         return Text($"up to {useful:N0} are useful, for about {Terminal.FormatDuration(cost.GetSeconds(useful))}; ")
             + Text($"more would save at most {RunForecast.MinSaving:P0}");
     }
+
+    private static string DescribeOmissions(Campaign campaign, RunForecast cost) => string.Join("; ", cost.Omissions)
+        + (campaign.Limits.Count > 0 ? ". These can make the checks take many times as long." : "");
 
     private static string DescribeCpuTime(RunForecast cost) =>
         $"{Terminal.FormatDuration(cost.SweepSeconds)} for the sweep "
@@ -120,6 +125,7 @@ internal static class PlanCommand
         SecondsEstimated = cost.GetSeconds(workers),
         UsefulWorkers = cost.CountUsefulWorkers(),
         CpuSecondsEstimated = cost.CpuSeconds,
+        LeftOut = cost.Omissions,
         PathTicks = Math.Round(cost.SweepPathTicks),
         NanosecondsPerPathTick = cost.SecondsPerPathTick * 1e9,
         Axes = plan.Cells.Axes.ToDictionary(axis => axis.Name, axis => axis.Levels),

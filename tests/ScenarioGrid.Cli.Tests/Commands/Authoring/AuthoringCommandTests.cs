@@ -22,10 +22,12 @@ public class AuthoringCommandTests(SmallRun run)
     {
         var table = (await ConsoleRun.RunAsync("plan", SmallRun.File)).Expect(ExitCode.Ok);
         Assert.Contains("12 configurations  (twap.window 3 x pool.fee 4)", table.Out, StringComparison.Ordinal);
+        Assert.Contains("left out   ", table.Out, StringComparison.Ordinal);
         Assert.Contains("showing 5 of 12 configurations", table.Error, StringComparison.Ordinal);
 
         var onCluster = await ConsoleRun.RunAsync("plan", SmallRun.File, "--workers", "4096", "-o", "json");
         using var json = JsonDocument.Parse(onCluster.Expect(ExitCode.Ok).Out);
+        Assert.NotEmpty(json.RootElement.GetProperty("leftOut").EnumerateArray());
         Assert.Equal(4096, json.RootElement.GetProperty("workers").GetInt32());
         Assert.InRange(json.RootElement.GetProperty("usefulWorkers").GetInt32(), 1, 64);
         Assert.Equal(12L * 64 * 240, json.RootElement.GetProperty("pathTicks").GetInt64());

@@ -95,6 +95,27 @@ public sealed class StarterCampaignTests : IDisposable
     }
 
     [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_book_with_200_price_factors_gets_a_valid_campaign_with_one_line_of_correlations()
+    {
+        var tokens = Enumerable.Range(0, 200).Select(number => $"TK{number}").ToList();
+        var assets = tokens.Select(token => $"{token},10,0.75,0.05,{token}");
+        var loans = tokens.Select(token => $"{token},{token},1000,0\n{token},USDC,0,5000");
+        await File.WriteAllLinesAsync(
+            _folder["a.csv"], ["asset,price,threshold,bonus,follows", "USDC,1,0.75,0.05,USD", .. assets]);
+        await File.WriteAllLinesAsync(
+            _folder["p.csv"], ["account,asset,supplied,borrowed", "depositor,USDC,2000000,0", .. loans]);
+
+        var ended = await ConsoleRun.RunAsync(
+            "init", "--positions", _folder["p.csv"], "--assets", _folder["a.csv"], "--dir", _folder["new"]);
+
+        var campaign = ended.Expect(ExitCode.Ok).OutLines[0];
+        (await ConsoleRun.RunAsync("validate", campaign)).Expect(ExitCode.Ok);
+        var lines = await File.ReadAllLinesAsync(campaign);
+        Assert.Single(lines, line => line.Contains("between: [", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Fitted_markets_and_their_correlation_replace_the_assumed_ones()
     {
         await File.WriteAllTextAsync(_folder["m.yaml"], """

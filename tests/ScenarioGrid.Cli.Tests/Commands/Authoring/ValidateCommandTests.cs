@@ -38,13 +38,13 @@ public class ValidateCommandTests
     }
 
     [Fact]
-    public async Task A_file_of_300_KiB_is_rejected_for_its_size()
+    public async Task A_file_of_5_MiB_is_rejected_for_its_size()
     {
         using var folder = new TempFolder();
-        await File.WriteAllBytesAsync(folder["big.yaml"], new byte[300 * 1024]);
+        await File.WriteAllBytesAsync(folder["big.yaml"], new byte[5 << 20]);
         var ended = (await ConsoleRun.RunAsync("validate", folder["big.yaml"])).Expect(ExitCode.Usage);
-        Assert.Equal($"{folder["big.yaml"]}:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144",
-            Assert.Single(ended.ErrorLines));
+        Assert.StartsWith($"{folder["big.yaml"]}:1:1: SPEC_SIZE: the file has 5242880 bytes; the maximum is 4194304;",
+            Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [SkippableFact]

@@ -72,7 +72,7 @@ public class ResumeCommandTests(SmallRun run)
     public async Task An_oversized_campaign_file_is_rejected()
     {
         using var copy = Copy();
-        await File.AppendAllTextAsync(Path.Combine(copy["done"], "campaign.yaml"), new string(' ', 1 << 20));
+        await File.AppendAllTextAsync(Path.Combine(copy["done"], "campaign.yaml"), new string(' ', 4 << 20));
         var ended = (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
         Assert.Contains("is larger than", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }

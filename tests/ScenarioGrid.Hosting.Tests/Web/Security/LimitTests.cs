@@ -91,13 +91,13 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task The_size_limit_of_a_body_is_256_KiB()
+    public async Task The_size_limit_of_a_body_is_4_MiB()
     {
         await using var server = await TestApiServer.StartAsync();
         using var client = server.CreateClient(Role.Submitter);
-        using var atLimit = await client.PostAsync(Campaigns, new ByteArrayContent(CreateBody(256 * 1024)));
+        using var atLimit = await client.PostAsync(Campaigns, new ByteArrayContent(CreateBody(4 << 20)));
         Assert.Equal(HttpStatusCode.Accepted, atLimit.StatusCode);
-        using var overLimit = await client.PostAsync(Campaigns, new ByteArrayContent(CreateBody(256 * 1024 + 1)));
+        using var overLimit = await client.PostAsync(Campaigns, new ByteArrayContent(CreateBody((4 << 20) + 1)));
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, overLimit.StatusCode);
         Assert.Equal("TOO_LARGE", await TestApiServer.ReadErrorCodeAsync(overLimit));
         Assert.Single(server.Service.Submissions);

@@ -34,7 +34,7 @@ public sealed class DivisionTests
     [InlineData(3, 256, 2, 128)]
     [InlineData(64, 256, 64, CaseSize.Whole)]
     [InlineData(4, 256, 2, CaseSize.Whole)]
-    [InlineData(1, 64, 2, CaseSize.Whole)]
+    [InlineData(1, 64, 2, 32)]
     public void A_batch_is_divided_only_as_far_as_idle_workers_end_it_sooner(
         int cases, int paths, int workers, int expected)
     {

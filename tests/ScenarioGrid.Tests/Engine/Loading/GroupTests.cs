@@ -199,7 +199,7 @@ public class GroupTests
     public void Patterns_cannot_describe_more_than_a_file_could_list()
     {
         var routers = string.Concat(Enumerable.Range(0, 3000).Select(number => $"    x{number}: {{}}\n"));
-        var shared = $"    x*: {{kind: {new string('k', 200)}}}\n";
+        var shared = $"    x*: {{kind: {new string('k', 2000)}}}\n";
         var problems = new DiagnosticBag();
 
         Open(Text.Replace("  stress:", $"{routers}{shared}  stress:")).Bind([], problems);

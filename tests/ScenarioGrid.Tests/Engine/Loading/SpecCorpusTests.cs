@@ -70,9 +70,4 @@ public class SpecCorpusTests
             Assert.InRange(location[1], 1, lines.Length == 0 ? 1 : lines[location[0] - 1].Length);
         });
     }
-
-    [Fact]
-    public void A_file_of_300_KiB_is_rejected_as_too_large() => Assert.Equal(
-        "f:1:1: SPEC_SIZE: the file has 307200 bytes; the maximum is 262144",
-        TestYaml.Read(new byte[300 * 1024]).Problems);
 }

@@ -81,7 +81,8 @@ public class NamedCaseTests
         var campaign = TestCampaigns.Parse(Text + "uncertainties: {rush.multiple: [130], keys.at: [2h]}");
         var small = new ScenarioPlan(campaign, blockPaths: 24);
 
-        Assert.Equal(CellResult.Hash(CellRunner.Run(new ScenarioPlan(campaign))), CellResult.Hash(CellRunner.Run(small)));
+        Assert.Equal(
+            CellResult.Hash(CellRunner.Run(new ScenarioPlan(campaign))), CellResult.Hash(CellRunner.Run(small)));
     }
 
     [Fact]

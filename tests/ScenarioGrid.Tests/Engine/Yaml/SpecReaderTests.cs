@@ -164,22 +164,26 @@ public class SpecReaderTests
     [Fact]
     public void The_size_limit_is_exact()
     {
-        var text = "a: 1\n#".PadRight(262_144, '#');
+        var text = "a: 1\n#".PadRight(4 << 20, '#');
         Assert.Equal("", TestYaml.Read(text).Problems);
-        Assert.Equal(
-            "f:1:1: SPEC_SIZE: the file has 262145 bytes; the maximum is 262144", TestYaml.Read(text + "#").Problems);
+        Assert.StartsWith(
+            "f:1:1: SPEC_SIZE: the file has 4194305 bytes; the maximum is 4194304;", TestYaml.Read(text + "#").Problems,
+            StringComparison.Ordinal);
     }
 
     [Fact]
     public void The_node_limit_is_exact()
     {
         static string List(int values) => $"[{string.Join(',', Enumerable.Repeat("1", values - 1))}]";
-        Assert.Equal("", TestYaml.Read(List(20_000)).Problems);
-        Assert.Equal("f:1:40000: SPEC_NODES: more than 20000 values", TestYaml.Read(List(20_001)).Problems);
+        Assert.Equal("", TestYaml.Read(List(320_000)).Problems);
+        Assert.StartsWith(
+            "f:1:640000: SPEC_NODES: more than 320000 values;", TestYaml.Read(List(320_001)).Problems,
+            StringComparison.Ordinal);
     }
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void The_largest_allowed_files_are_parsed_in_bounded_time_and_memory()
     {
         string[] units =
@@ -192,7 +196,7 @@ public class SpecReaderTests
         TestYaml.Read("a: [1, {b: 'c'}]");
         foreach (var (head, unit) in heads.SelectMany(head => units.Select(unit => (head, unit))))
         {
-            var count = (262_144 - head.Length) / Encoding.UTF8.GetByteCount(unit);
+            var count = (SpecText.MaxBytes - head.Length) / Encoding.UTF8.GetByteCount(unit);
             var bytes = Encoding.UTF8.GetBytes(head + string.Concat(Enumerable.Repeat(unit, count)));
             var allocated = GC.GetAllocatedBytesForCurrentThread();
             var milliseconds = WorkClock.Measure(() =>
@@ -202,7 +206,7 @@ public class SpecReaderTests
             }).TotalMilliseconds;
             allocated = GC.GetAllocatedBytesForCurrentThread() - allocated;
             Assert.True(
-                milliseconds < 2_000 && allocated < 100_000_000,
+                milliseconds < 10_000 && allocated < 500_000_000,
                 $"'{head}' + many '{unit}' took {milliseconds} ms and {allocated} bytes");
         }
     }

@@ -17,6 +17,19 @@ public class CorrelationMatrixTests
         ReferenceCases.Check("E13", factor[0][0], factor[1][0], factor[1][1], factor[2][0], factor[2][1], factor[2][2]);
     }
 
+    [Theory]
+    [InlineData(0.8)]
+    [InlineData(1)]
+    public void An_uncorrelated_market_leaves_the_factor_of_the_others_unchanged(double correlation)
+    {
+        var pair = CorrelationMatrix.CholeskyFactor([[1, correlation], [correlation, 1]])!;
+
+        var factor = CorrelationMatrix.CholeskyFactor([[1, 0, correlation], [0, 1, 0], [correlation, 0, 1]]);
+
+        Assert.Equal([[1, 0, 0], [0, 1, 0], [pair[1][0], 0, pair[1][1]]], factor);
+        Assert.InRange(pair[1][1], 1e-4, 1);
+    }
+
     [Fact]
     public void A_matrix_that_is_not_positive_semidefinite_is_rejected()
     {
