@@ -38,7 +38,20 @@ public sealed class FinalResults
     public ResultTable Table { get; }
 
     /// <summary>Returns the results in cell order.</summary>
-    public IEnumerable<CellResult> Read() => _folder.Read().Select(Revise).Concat(_added);
+    /// <exception cref="RunFolderException">They are damaged, which may be found only after the last.</exception>
+    public IEnumerable<CellResult> Read() => ReadSwept().Select(Revise).Concat(_added);
+
+    private IEnumerable<CellResult> ReadSwept()
+    {
+        using var hash = new ResultHash();
+        foreach (var result in _folder.Read())
+        {
+            hash.Add(result);
+            yield return result;
+        }
+
+        _folder.CheckHash(hash.ToString());
+    }
 
     private CellResult Revise(CellResult result) => _revisedByCell.GetValueOrDefault(result.Cell, result);
 }

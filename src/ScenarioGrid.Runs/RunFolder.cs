@@ -148,8 +148,8 @@ public sealed class RunFolder : IDisposable
         var folder = new RunFolder(path, campaign, manifest);
         await folder.Store.LoadAsync(repair);
 
-        // Reading a large run takes minutes, so its hash is checked only when it is analysed.
-        if (folder.Store.HoldsResults && manifest.State == "completed")
+        // Reading a large run takes minutes, so its hash is otherwise checked while its results are used.
+        if ((folder.Store.HoldsResults || repair) && manifest.State == "completed")
         {
             folder.CheckAll(repair);
         }

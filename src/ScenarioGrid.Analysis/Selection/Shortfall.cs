@@ -17,9 +17,10 @@ internal readonly record struct Shortfall(
     public static Shortfall From(EvaluatedCell cell)
     {
         var failsBaseCase = cell.AttackVerdict == Verdict.Fail || cell.Limits.Any(l => l.Verdict == Verdict.Fail);
+        var unbounded = cell.Limits.Count(limit => !double.IsFinite(limit.BoundViolation));
         return new Shortfall(
             (cell.Verdict == Verdict.Fail, failsBaseCase),
-            (SumViolations(cell.Limits), cell.Limits.Count(limit => !double.IsFinite(limit.BoundViolation))),
+            (SumViolations(cell.Limits), unbounded),
             CellRanking.GetFragility(cell),
             cell.StressCases.Sum(result => result.IsAccepted ? 0 : SumViolations(result.Limits)),
             cell.Limits.Sum(limit => limit.EstimateViolation));

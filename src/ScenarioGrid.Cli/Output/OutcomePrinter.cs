@@ -90,7 +90,9 @@ internal static class OutcomePrinter
 
     private static void PrintMeasures(RunOutcome outcome, Terminal terminal)
     {
-        foreach (var result in outcome.Results.Where(r => r.Error is null).Take(MaxMeasureTables))
+        var reported = outcome.Frontier.FindReported(outcome.Campaign.Current)?.Index;
+        var reportedFirst = outcome.Results.Where(r => r.Error is null).OrderBy(r => r.Cell != reported);
+        foreach (var result in reportedFirst.Take(MaxMeasureTables).OrderBy(r => r.Cell))
         {
             Terminal.WriteLine();
             Terminal.WriteLine($"configuration {result.Cell}");

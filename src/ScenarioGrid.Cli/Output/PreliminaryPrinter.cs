@@ -1,5 +1,4 @@
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;

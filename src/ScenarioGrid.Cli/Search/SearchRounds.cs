@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Search;
-using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;

@@ -49,7 +49,8 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
         {
             var levels = string.Join(" x ", axes.Select(a => a.Levels));
             Problems.Add(map, "GRID_SIZE", string.Create(CultureInfo.InvariantCulture,
-                $"the sweep has {cells:N0} configurations ({levels} levels); the maximum is {MaxCells:N0}"));
+                $"the sweep has {cells:N0} configurations ({levels} levels); the maximum is {MaxCells:N0}; use fewer "
+                + $"levels, or draw some of the configurations with 'sample'"));
         }
 
         CheckConstraints(map, axes);

@@ -247,7 +247,8 @@ internal sealed class CampaignService(
             var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
             if (await GuardAsync(() => campaigns.NeedsMeasuredSizeAsync(size, plan.Cells.Count)))
             {
-                size = size with { ResultBytes = ResultSample.MeasureBytes(plan) ?? size.ResultBytes };
+                var measured = ResultSample.MeasureBytes(plan, TimeProvider.System);
+                size = size with { ResultBytes = measured ?? size.ResultBytes };
             }
 
             var layout = ResultLayout.ComputeHash(plan.Campaign);

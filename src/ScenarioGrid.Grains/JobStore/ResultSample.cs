@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Grains.JobStore;
 
-/// <summary>The measurement of the memory that the store needs for a result, on a sample of a campaign's cells.</summary>
+/// <summary>The memory that the store needs for a result, measured on a sample of a campaign's cells.</summary>
 /// <remarks>The estimate of <see cref="CellSize"/> can be ten times too high, because it ignores repeated values.
 /// </remarks>
 internal static class ResultSample
@@ -14,10 +14,10 @@ internal static class ResultSample
     /// <summary>The number of places in the sweep at which cells are simulated.</summary>
     private const int Places = 16;
 
-    /// <summary>The largest number of cells at one place, which are packed together as a worker's results are.</summary>
+    /// <summary>The largest number of cells at one place. They are packed together, like a worker's results.</summary>
     private const int MaxBatch = 16;
 
-    /// <summary>The work for one place, in time slices. All places together take about two seconds.</summary>
+    /// <summary>The work for one place, in time slices. Most kinds need two seconds for all places.</summary>
     private const int SlicesPerPlace = 3;
 
     /// <summary>The fewest paths that give every statistic of a random measure a value of its own.</summary>
@@ -26,9 +26,13 @@ internal static class ResultSample
     /// <summary>Steps of the golden ratio spread the places evenly over every axis of a sweep.</summary>
     private const double GoldenStep = 0.6180339887498949;
 
+    /// <summary>Some kinds need a thousand times as long for a path, and would hold up other submissions.</summary>
+    private static readonly TimeSpan MaxDuration = TimeSpan.FromSeconds(15);
+
     /// <summary>Returns the bytes per cell, or null if the cells take too long to be sampled or have errors.</summary>
-    public static long? MeasureBytes(ScenarioPlan plan)
+    public static long? MeasureBytes(ScenarioPlan plan, TimeProvider time)
     {
+        var start = time.GetTimestamp();
         var campaign = plan.Campaign;
         var slice = CellRunner.GetTimeSliceSize(plan);
         var ticksPerPath = campaign.Ticks * (1L + campaign.StressCases.All.Count);
@@ -45,10 +49,16 @@ internal static class ResultSample
         for (var place = 0; place < Places; place++)
         {
             var first = (long)(place * GoldenStep % 1 * (plan.Cells.Count - batch + 1));
-            var results = CellRunner.Run(sampled, Enumerable.Range(0, batch).Select(offset => first + offset));
+            var cells = Enumerable.Range(0, batch).Select(offset => first + offset);
+            var runner = new CellRunner(sampled, ScenarioFactory.CreateInstances(sampled), cells);
+            while (!runner.IsDone && time.GetElapsedTime(start) < MaxDuration)
+            {
+                runner.Advance(sampled.BlockPaths);
+            }
 
             // An error is shorter than a result, and may not recur with all paths.
-            if (results.Any(result => result.Error is not null))
+            var results = runner.TakeResults();
+            if (!runner.IsDone || results.Any(result => result.Error is not null))
             {
                 return null;
             }

@@ -7,7 +7,6 @@ using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Grains.Monitors;
 

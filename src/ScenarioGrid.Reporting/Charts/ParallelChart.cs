@@ -1,5 +1,4 @@
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Charts;
 

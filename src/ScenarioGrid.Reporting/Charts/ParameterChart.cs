@@ -2,7 +2,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Charts;
 
@@ -49,7 +48,11 @@ internal sealed class ParameterChart
 
     private string Legend => _line.Exists(c => c.Limits.Any(r => r.IsPartial)) ? PlottedSweep.HollowLegend : "";
 
-    private string ValuesShown => DescribeShown(_line.Count, _sweep.GetLine(_sweep.Reported, _axis).Count, "values");
+    /// <summary>Counts the values that were tested, of which a shortlist has only some.</summary>
+    private int ValueCount =>
+        _sweep.Summary.Counts.Omitted > 0 ? Parameter.Levels : _sweep.GetLine(_sweep.Reported, _axis).Count;
+
+    private string ValuesShown => DescribeShown(_line.Count, ValueCount, "values");
 
     /// <summary>Creates the chart of the shares of the limits.</summary>
     /// <remarks>Lower limits and limits of zero have no share. If one binds, it is drawn in its own unit.</remarks>
@@ -83,7 +86,7 @@ internal sealed class ParameterChart
     }
 
     private static string DescribeShown(int shown, int total, string noun) =>
-        shown < total ? $" {shown} of {total} {noun}." : "";
+        shown < total ? $" {shown} of {total:N0} {noun}." : "";
 
     private CartesianPlot CreatePlot(ChartAxis y, ChartSeries[] series)
     {

@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Charts;
 
@@ -117,10 +116,12 @@ internal sealed class PlottedSweep
     public List<ConfigurationSummary> GetSample() =>
         [.. All.OrderBy(c => c.Cell * 0.6180339887498949 % 1).Take(MaxDrawn).Except(Compared), .. Compared];
 
-    public string DescribeSample(int count) =>
-        Summary.Counts.Done - Summary.Counts.Errors is var all && count < all
-            ? $"{count:N0} of {all:N0} configurations"
-            : $"{count:N0} configurations";
+    public string DescribeSample(int count)
+    {
+        var all = Summary.Counts.Done - Summary.Counts.Errors;
+        var source = Summary.Counts.Omitted > 0 ? ", from the most promising" : "";
+        return count < all ? $"{count:N0} of {all:N0} configurations{source}" : $"{count:N0} configurations";
+    }
 
     /// <summary>Returns true if the reported configuration changes other parameters, but not this one.</summary>
     public bool IsUnchanged(int? axis) => axis is { } index && Summary.Today is { } today

@@ -47,7 +47,7 @@ public static class SummaryFindings
         var text = FormattableString.Invariant(
             $"The {counts.Done - counts.Omitted:N0} most relevant of {counts.Done:N0} configurations");
         const string Detail = "The choice, the tables and the charts use these. The counts cover all configurations.";
-        var export = ShellCommand.Format(["export", runFolder ?? ".", "--out", "cells.csv"]);
+        var export = ShellCommand.Format(["report", runFolder ?? ".", "--format", "csv", "--out", "cells.csv"]);
         return LabelledFinding.Caveat("shortlist", FindingTopic.Shown, text, Detail, $"Get all with: {export}");
     }
 

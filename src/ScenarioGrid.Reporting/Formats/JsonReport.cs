@@ -5,7 +5,6 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 using static ScenarioGrid.Reporting.Summary.JsonValues;
 
 namespace ScenarioGrid.Reporting.Formats;

@@ -5,7 +5,6 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Reference;
 

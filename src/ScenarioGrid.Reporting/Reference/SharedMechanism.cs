@@ -1,6 +1,5 @@
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Reference;
 

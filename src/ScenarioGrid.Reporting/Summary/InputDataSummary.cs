@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
 

@@ -1,5 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.StressMaps;

@@ -18,7 +18,6 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Web.Api;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;

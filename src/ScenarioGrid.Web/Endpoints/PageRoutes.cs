@@ -7,7 +7,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;

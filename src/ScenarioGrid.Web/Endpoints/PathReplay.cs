@@ -57,7 +57,8 @@ internal static class PathReplay
 
         if (FindResult(folder, cell) is not { } result || result.StressCases.ElementAtOrDefault(index) is null or [])
         {
-            throw new RunFolderException($"the combined case was not evaluated in configuration {cell}");
+            throw new RunFolderException(
+                $"the combined case was not evaluated in configuration {cell}, or that is not on the shortlist");
         }
 
         var settings = StressCaseSettings.Get(campaign, index, result.GetBaseCriteria(campaign), result.StressCases);
@@ -71,7 +72,7 @@ internal static class PathReplay
 
     private static CellResult? FindResult(RunFolder folder, long cell)
     {
-        var results = StoredDecision.GetState(folder).Results;
-        return results.FirstOrDefault(result => result.Cell == cell && result.Error is null);
+        var result = StoredDecision.GetState(folder).Results.FirstOrDefault(r => r.Cell == cell) ?? folder.Find(cell);
+        return result?.Error is null ? result : null;
     }
 }

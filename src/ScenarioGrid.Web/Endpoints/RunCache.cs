@@ -30,13 +30,11 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>The maximum number of cached values, and of cached pages.</summary>
     private const int MaxEntries = 64;
 
-    /// <summary>
-    /// Runs with more cells than this are processed one at a time, because each may need a large part of the memory.
-    /// </summary>
+    /// <summary>Each user's runs with more cells than this are processed one at a time, to bound the memory.</summary>
     private const int MaxConcurrentCells = 1_000;
 
-    /// <summary>The lock key that all such large runs share. It is not the key of any run.</summary>
-    private const string LargeRunsKey = "";
+    /// <summary>The number of users whose large runs are processed at once. One cannot then block the others.</summary>
+    private const int MaxLargeRuns = 2;
 
     /// <summary>The memory limit for cached values: an eighth of the memory that the process may use.</summary>
     private static readonly long MaxCachedBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8;
@@ -47,6 +45,7 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>Analyses have a queue of their own, so that a long report delays no submission.</summary>
     private readonly RequestQueue _analyses = new();
 
+    private readonly SemaphoreSlim _largeRuns = new(MaxLargeRuns);
     private readonly ConcurrentDictionary<Caller, SemaphoreSlim> _listLocks = [];
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _computeLocks = [];
     private readonly ConcurrentDictionary<Caller, CachedList> _lists = [];
@@ -184,10 +183,25 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             return cached;
         }
 
-        var lockKey = run.Summary.Cells > MaxConcurrentCells ? LargeRunsKey : run.Key;
-        var semaphore = _computeLocks.GetOrAdd(lockKey, _ => new SemaphoreSlim(1, 1));
-        await semaphore.WaitAsync(cancellationToken);
-        try
+        // No key of a run contains a space.
+        var isLarge = run.Summary.Cells > MaxConcurrentCells;
+        var own = _computeLocks.GetOrAdd(isLarge ? $"user {caller.Name}" : run.Key, _ => new SemaphoreSlim(1, 1));
+        return await HoldAsync(own, () => isLarge ? HoldAsync(_largeRuns, ComputeAsync) : ComputeAsync());
+
+        async Task<T> HoldAsync(SemaphoreSlim semaphore, Func<Task<T>> work)
+        {
+            await semaphore.WaitAsync(cancellationToken);
+            try
+            {
+                return await work();
+            }
+            finally
+            {
+                semaphore.Release();
+            }
+        }
+
+        async Task<T> ComputeAsync()
         {
             if (FindValue(run, name) is T computedMeanwhile)
             {
@@ -205,14 +219,11 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value)));
             return value;
         }
-        finally
-        {
-            semaphore.Release();
-        }
     }
 
     public void Dispose()
     {
+        _largeRuns.Dispose();
         foreach (var semaphore in _listLocks.Values)
         {
             semaphore.Dispose();

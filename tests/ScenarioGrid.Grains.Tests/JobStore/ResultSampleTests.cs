@@ -34,7 +34,7 @@ public sealed class ResultSampleTests
         var batches = CellRunner.Run(plan).Select(result => result.ToBytes()).Chunk(16);
         var storedBytes = batches.Sum(batch => PackedResults.Pack(batch).Length) / plan.Cells.Count;
 
-        var measuredBytes = ResultSample.MeasureBytes(plan)!.Value;
+        var measuredBytes = ResultSample.MeasureBytes(plan, new SteppingClock(0))!.Value;
 
         Assert.InRange(measuredBytes, storedBytes, 2 * storedBytes);
         Assert.InRange(measuredBytes, 0, CellSize.From(plan).ResultBytes / 3);
@@ -45,7 +45,15 @@ public sealed class ResultSampleTests
     {
         var slow = Bridge.Replace("paths: 16", "paths: 1024").Replace("6h", "365d").Replace("tick: 30m", "tick: 1m");
 
-        Assert.Null(ResultSample.MeasureBytes(CreatePlan(slow)));
+        Assert.Null(ResultSample.MeasureBytes(CreatePlan(slow), new SteppingClock(0)));
+    }
+
+    [Fact]
+    public void A_sample_that_outlasts_its_time_is_abandoned()
+    {
+        var time = new SteppingClock(secondsPerReading: 1);
+
+        Assert.Null(ResultSample.MeasureBytes(CreatePlan(Bridge), time));
     }
 
     [Theory]
@@ -63,4 +71,13 @@ public sealed class ResultSampleTests
 
     private static ScenarioPlan CreatePlan(string text) =>
         new(CampaignFile.Read(text, BuiltInComponents.Catalog, new DiagnosticBag())!);
+
+    private sealed class SteppingClock(long secondsPerReading) : TimeProvider
+    {
+        private long _seconds;
+
+        public override long TimestampFrequency => 1;
+
+        public override long GetTimestamp() => _seconds += secondsPerReading;
+    }
 }

@@ -11,7 +11,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Starters.Bridges;
 using ScenarioGrid.Starters.Lending;

@@ -7,7 +7,6 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 

@@ -6,7 +6,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 

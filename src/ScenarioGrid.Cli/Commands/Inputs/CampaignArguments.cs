@@ -11,7 +11,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 

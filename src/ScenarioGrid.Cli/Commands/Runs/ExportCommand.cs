@@ -19,10 +19,9 @@ internal static class ExportCommand
     public static Command Create()
     {
         var run = new RunInput();
-        var format = new Option<string>("--format")
+        var format = new Option<string?>("--format")
         {
-            Description = "File format",
-            DefaultValueFactory = _ => "csv",
+            Description = "File format (default: the extension of --out, or csv)",
         };
         format.AcceptOnlyFromAmong(Formats);
         var to = new Option<string?>("--out")
@@ -37,21 +36,21 @@ internal static class ExportCommand
         var command = new Command("export", "Export all results as CSV, JSON or Parquet.\n\n"
             + "Writes one row per configuration, with its settings and statistics in base units. The figures use "
             + "the attackers' tactics in the file, so a configuration can meet every limit here and still fail.\n\n"
-            + "Example: scenariogrid export oracle-window-01 --format parquet --out cells.parquet"
+            + "Example: scenariogrid export oracle-window-01 --out cells.parquet"
             + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, format, to, isLong);
         command.SetAction(async (parsed, stop) =>
         {
-            CommonOptions.Require(!parsed.GetValue(isLong) || parsed.GetValue(format) != "parquet",
-                "--long writes csv, json or jsonl");
+            var file = parsed.GetValue(to) ?? "-";
+            var chosen = parsed.GetValue(format) ?? FindFormat(file) ?? "csv";
+            CommonOptions.Require(!parsed.GetValue(isLong) || chosen != "parquet", "--long writes csv, json or jsonl");
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
             var final = await Cancellable.RunAsync(() => new FinalResults(folder), stop);
             var results = WithCancellation(final.Read(), stop);
-            var file = parsed.GetValue(to) ?? "-";
             Action<FinalResults, IEnumerable<CellResult>, string, TextWriter> write =
                 parsed.GetValue(isLong) ? WriteCases : WriteRows;
-            if (parsed.GetValue(format) == "parquet")
+            if (chosen == "parquet")
             {
                 CommonOptions.Require(file != "-" || Console.IsOutputRedirected,
                     "Parquet is a binary format; specify a file with --out");
@@ -59,7 +58,7 @@ internal static class ExportCommand
             }
             else if (file == "-")
             {
-                write(final, results, parsed.GetValue(format)!, Console.Out);
+                write(final, results, chosen, Console.Out);
             }
             else
             {
@@ -67,7 +66,7 @@ internal static class ExportCommand
                 {
                     using var text = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
                     text.NewLine = "\n";
-                    write(final, results, parsed.GetValue(format)!, text);
+                    write(final, results, chosen, text);
                 });
             }
 
@@ -76,6 +75,9 @@ internal static class ExportCommand
         });
         return command;
     }
+
+    private static string? FindFormat(string file) =>
+        Array.Find(Formats, format => file.EndsWith($".{format}", StringComparison.OrdinalIgnoreCase));
 
     private static IEnumerable<CellResult> WithCancellation(IEnumerable<CellResult> results, CancellationToken stop)
     {

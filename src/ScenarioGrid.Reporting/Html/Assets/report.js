@@ -20,7 +20,7 @@
       ? size.toExponential(1)
       : (size < 1e4 ? plainNumber : compactNumber).format(size).replace('K', 'k');
     const sign = value < 0 ? '−' : '';
-    if (unit.name === 'USD') return `${sign}$${digits}`;
+    if (/^USD(\/|$)/.test(unit.name)) return `${sign}$${digits}${unit.name.slice('USD'.length)}`;
     return sign + (unit.name === '%' ? `${digits}%` : `${digits} ${unit.name}`.trim());
   }
 

@@ -66,7 +66,9 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
     private ReportSection CreateOverTime()
     {
         var cells = data.Outcome.Series.Select(series => series.Cell).Distinct();
-        string Name(long cell) => sweep?.FindRole(cell) ?? data.FormatSettings(data.Outcome.Grid.Settings(cell));
+        string Name(long cell) =>
+            sweep?.FindRole(cell) ?? Figures.WithDollarSign(data.FormatSettings(data.Outcome.Grid.Settings(cell)));
+
         var charts = cells.Select(cell => FanChart.Create(data, cell, Name(cell))).Append(FanChart.CreateService(data));
         return new ReportSection("over-time", "Over time")
         {

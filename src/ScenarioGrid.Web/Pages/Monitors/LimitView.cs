@@ -3,7 +3,6 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
-using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Web.Pages.Monitors;
 

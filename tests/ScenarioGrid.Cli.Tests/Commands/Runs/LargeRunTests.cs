@@ -52,11 +52,32 @@ public sealed class LargeRunTests(LargeRunTests.LargeRun large) : IClassFixture<
     {
         using var folder = new TempFolder();
 
-        var ended = await ConsoleRun.RunAsync("export", large.Run, "--format", "parquet", "--out", folder["a.parquet"]);
+        var ended = await ConsoleRun.RunAsync("export", large.Run, "--out", folder["a.parquet"]);
 
         ended.Expect(ExitCode.Ok);
         using var file = new ParquetFile(File.OpenRead(folder["a.parquet"]), 1e9);
         Assert.Equal(Cells, file.RowCounts.Sum());
+    }
+
+    [Fact]
+    public async Task Export_notices_results_that_are_not_those_of_the_run()
+    {
+        using var folder = new TempFolder();
+        foreach (var file in Directory.EnumerateFiles(large.Run, "*", SearchOption.AllDirectories))
+        {
+            var copy = folder[Path.GetRelativePath(large.Run, file)];
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+
+        var manifest = JsonNode.Parse(File.ReadAllText(folder["manifest.json"]))!;
+        manifest["resultHash"] = new string('0', 64);
+        File.WriteAllText(folder["manifest.json"], manifest.ToJsonString());
+
+        var ended = await ConsoleRun.RunAsync("export", folder["."], "--out", folder["a.csv"]);
+
+        Assert.Contains("damaged", ended.Error, StringComparison.Ordinal);
+        Assert.False(File.Exists(folder["a.csv"]));
     }
 
     [Fact]

@@ -126,6 +126,41 @@ public sealed class ShortlistTests
         Assert.Equal(500, outcome.Frontier.Failed[0].Cell);
     }
 
+    [Theory]
+    [InlineData(-1)]
+    [InlineData(17)]
+    public void A_shortlist_has_the_largest_safe_cap_of_the_whole_ladder(int brokenStep)
+    {
+        var campaign = TestCampaigns.Parse("""
+            version: 1
+            campaign: cap
+            paths: 32
+            scenario:
+              horizon: 2h
+              tick: 1h
+              instances:
+                eth: {kind: gbm-market, volatility: 0 %/yr}
+                feed: {kind: push-feed, market: eth}
+                pool: {kind: constant-product-venue, market: eth}
+                lending: {kind: cdp-lending, oracle: feed, router: pool, debt: 10M USD, borrowCap: 10M USD, cohorts: 4}
+              stress:
+                - {at: 0h, shock: price-jump, market: eth, size: -30 %, fall: 0s}
+            sweep:
+              lending.borrowCap: {from: 10M USD, to: 60M USD, steps: 101}
+            store: []
+            limits:
+              - lending.liquidated.mean < 10M USD
+            """);
+        var swept = CellRunner.Run(new ScenarioPlan(campaign));
+        var results = swept.Select(r => r.Cell == brokenStep ? swept[^1] with { Cell = r.Cell } : r).ToList();
+
+        var whole = Decide(campaign, results, int.MaxValue).Frontier.Recommendation!;
+        var shortlisted = Decide(campaign, results, Capacity).Frontier.Recommendation!;
+
+        Assert.Equal((DecisionReason.LargestSafeCap, whole.Cell.Index), (shortlisted.Reason, shortlisted.Cell.Index));
+        Assert.InRange(whole.Cell.Index, 16, brokenStep < 0 ? 99 : 16);
+    }
+
     [Fact]
     public void A_saltelli_design_keeps_its_sobol_indices()
     {
