@@ -21,10 +21,12 @@ public sealed class RequestQueue
     /// <summary>One busy owner leaves a thread free, and the memory of two bindings fits into a silo.</summary>
     private const int Threads = 2;
 
-    private readonly TaskScheduler _threads =
-        new ConcurrentExclusiveSchedulerPair(new OwnThreadScheduler(), Threads).ConcurrentScheduler;
-
     private readonly Dictionary<string, OwnerQueue> _owners = [];
+
+    /// <summary>The owners who have a task and no thread, in the order of their turns.</summary>
+    private readonly Queue<OwnerQueue> _waiting = new();
+
+    private int _runningThreads;
 
     /// <summary>Runs the work of a request, unless its owner has too many in progress.</summary>
     /// <param name="owner">The user who has sent the request.</param>
@@ -52,7 +54,7 @@ public sealed class RequestQueue
         var queue = Enter(owner, ref requests);
         try
         {
-            return await Task.Factory.StartNew(work, stop, TaskCreationOptions.None, queue.Scheduler).Unwrap();
+            return await Task.Factory.StartNew(work, stop, TaskCreationOptions.None, queue).Unwrap();
         }
         finally
         {
@@ -64,10 +66,10 @@ public sealed class RequestQueue
     {
         lock (_owners)
         {
-            var queue = _owners.GetValueOrDefault(owner) ?? new OwnerQueue(_threads);
+            var queue = _owners.GetValueOrDefault(owner) ?? new OwnerQueue(this);
 
             // A request that calls a service is not counted twice.
-            requests = TaskScheduler.Current == queue.Scheduler ? 0 : requests;
+            requests = TaskScheduler.Current == queue ? 0 : requests;
             if (queue.Requests + requests > MaxRequestsPerOwner)
             {
                 throw new GridException(GridErrorCode.RateLimited,
@@ -93,24 +95,76 @@ public sealed class RequestQueue
         }
     }
 
-    private sealed class OwnerQueue(TaskScheduler threads)
+    private void Enqueue(OwnerQueue owner, Task task)
     {
-        /// <summary>Runs one task at a time, and returns to the end of the shared queue after each.</summary>
-        public TaskScheduler Scheduler { get; } =
-            new ConcurrentExclusiveSchedulerPair(threads, maxConcurrencyLevel: 1, maxItemsPerTask: 1)
-                .ExclusiveScheduler;
+        lock (_owners)
+        {
+            owner.Tasks.Enqueue(task);
+            if (owner.HasTurn)
+            {
+                return;
+            }
+
+            owner.HasTurn = true;
+            _waiting.Enqueue(owner);
+            if (_runningThreads < Threads)
+            {
+                _runningThreads++;
+                new Thread(RunTasks) { IsBackground = true, Name = "requests" }.UnsafeStart();
+            }
+        }
+    }
+
+    private void RunTasks()
+    {
+        OwnerQueue? previous = null;
+        while (TakeTurn(previous) is var (owner, task))
+        {
+            owner.Execute(task);
+            previous = owner;
+        }
+    }
+
+    /// <summary>Ends the turn of an owner, and returns the next task. Without one, the thread must end.</summary>
+    private (OwnerQueue Owner, Task Task)? TakeTurn(OwnerQueue? previous)
+    {
+        lock (_owners)
+        {
+            if (previous is not null)
+            {
+                previous.HasTurn = previous.Tasks.Count > 0;
+                if (previous.HasTurn)
+                {
+                    _waiting.Enqueue(previous);
+                }
+            }
+
+            if (_waiting.TryDequeue(out var owner))
+            {
+                return (owner, owner.Tasks.Dequeue());
+            }
+
+            _runningThreads--;
+            return null;
+        }
+    }
+
+    /// <summary>Runs the tasks of one owner, one at a time.</summary>
+    private sealed class OwnerQueue(RequestQueue shared) : TaskScheduler
+    {
+        public Queue<Task> Tasks { get; } = new();
+
+        /// <summary>True while the owner has a thread or waits for one.</summary>
+        public bool HasTurn { get; set; }
 
         public int Requests { get; set; }
 
         /// <summary>The requests and the admitted work in progress.</summary>
         public int Users { get; set; }
-    }
 
-    /// <summary>Starts a thread for each task. Its tasks are the loops that empty the shared queue.</summary>
-    private sealed class OwnThreadScheduler : TaskScheduler
-    {
-        protected override void QueueTask(Task task) =>
-            new Thread(() => TryExecuteTask(task)) { IsBackground = true, Name = "requests" }.UnsafeStart();
+        public void Execute(Task task) => TryExecuteTask(task);
+
+        protected override void QueueTask(Task task) => shared.Enqueue(this, task);
 
         protected override bool TryExecuteTaskInline(Task task, bool taskWasPreviouslyQueued) => false;
 

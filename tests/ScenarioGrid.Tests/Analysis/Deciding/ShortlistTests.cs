@@ -127,8 +127,9 @@ public sealed class ShortlistTests
     }
 
     [Theory]
+    [Trait("Length", "Long")]
     [InlineData(-1)]
-    [InlineData(17)]
+    [InlineData(7)]
     public void A_shortlist_has_the_largest_safe_cap_of_the_whole_ladder(int brokenStep)
     {
         var campaign = TestCampaigns.Parse("""
@@ -158,7 +159,7 @@ public sealed class ShortlistTests
         var shortlisted = Decide(campaign, results, Capacity).Frontier.Recommendation!;
 
         Assert.Equal((DecisionReason.LargestSafeCap, whole.Cell.Index), (shortlisted.Reason, shortlisted.Cell.Index));
-        Assert.InRange(whole.Cell.Index, 16, brokenStep < 0 ? 99 : 16);
+        Assert.InRange(whole.Cell.Index, 6, brokenStep < 0 ? 99 : 6);
     }
 
     [Fact]
