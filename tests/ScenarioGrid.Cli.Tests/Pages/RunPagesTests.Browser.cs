@@ -18,14 +18,14 @@ public sealed partial class RunPagesTests
         using var run = RunFolder.Create(
             _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
         Directory.CreateDirectory(Path.Combine(_site.Root, "<img src=x onerror=pwned()>"));
-        run.Add([.. source.Results.Take(2)]);
+        run.Add([.. source.Read().Take(2)]);
         var runList = await _site.OpenAsync("", width, scheme);
         await Expect(runList.Locator("tr", new() { HasText = "live" })).ToContainTextAsync("2 of ");
         await _site.AssertHealthyAsync(runList, $"all-{width}-{scheme}");
 
         var page = await _site.OpenAsync("runs/live", width, scheme);
         var firstLoadTime = await page.EvaluateAsync<double>("Date.now()");
-        run.Add([.. source.Results.Skip(2)]);
+        run.Add([.. source.Read().Skip(2)]);
         File.Copy(Path.Combine(small.Run, "decision.bin"), Path.Combine(run.FullPath, "decision.bin"));
         run.End("completed", 1);
 
@@ -48,10 +48,10 @@ public sealed partial class RunPagesTests
         var requested = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await page.RouteAsync(
             "**/report", route => requested.TrySetResult() ? Task.CompletedTask : route.ContinueAsync());
-        run.Add([.. source.Results.Take(2)]);
+        run.Add([.. source.Read().Take(2)]);
         await requested.Task.WaitAsync(TimeSpan.FromMilliseconds(Browser.TimeoutMilliseconds));
 
-        run.Add([.. source.Results.Skip(2)]);
+        run.Add([.. source.Read().Skip(2)]);
         File.Copy(Path.Combine(small.Run, "decision.bin"), Path.Combine(run.FullPath, "decision.bin"));
         run.End("completed", 1);
 

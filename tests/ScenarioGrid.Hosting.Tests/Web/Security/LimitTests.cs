@@ -97,6 +97,9 @@ public sealed class LimitTests
         using var client = server.CreateClient(Role.Submitter);
         using var atLimit = await client.PostAsync(Campaigns, new ByteArrayContent(CreateBody(4 << 20)));
         Assert.Equal(HttpStatusCode.Accepted, atLimit.StatusCode);
+
+        // The server closes the connection after its answer, so a client that sends at once may fail to write.
+        client.DefaultRequestHeaders.ExpectContinue = true;
         using var overLimit = await client.PostAsync(Campaigns, new ByteArrayContent(CreateBody((4 << 20) + 1)));
         Assert.Equal(HttpStatusCode.RequestEntityTooLarge, overLimit.StatusCode);
         Assert.Equal("TOO_LARGE", await TestApiServer.ReadErrorCodeAsync(overLimit));
