@@ -1,9 +1,9 @@
-using ScenarioGrid.Models.Parts.Time;
+using ScenarioGrid.Models.Parts.Routing;
 
 namespace ScenarioGrid.Models.Balancers;
 
 /// <summary>
-/// A rebalancer that moves liquidity between venues towards a target allocation, through a bridge with a delay.
+/// A rebalancer that moves liquidity between venues towards a target allocation, through any bridge.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -23,14 +23,13 @@ namespace ScenarioGrid.Models.Balancers;
 /// <para>
 /// Rebalancing starts when any gap exceeds band times its target, and stops when all are below a tenth of that. The
 /// saving is the slippage avoided per demandInterval. Over the payback period (the parameter horizon), it must exceed
-/// the cost of the transfers. Withdrawn value, less that cost, arrives after the delay plus the bridge's delay, but no
-/// later than maxDelay. Deposits that a venue rejects are retried.
+/// the cost of the transfers. Withdrawn value, less that cost, joins the bridge's queue. Once the bridge has released
+/// it, it arrives after the bridge's transit time plus the delay. Deposits that a venue rejects are retried.
 /// </para>
 /// <para>
 /// Liquidity in flight is unavailable for trading. It is held as a dollar value, so price moves do not affect it.
-/// Transfers that leave within 1/47 of maxDelay are batched, and arrive with the first of them. Without maxDelay, the
-/// longer of delay and four hours takes its place, and older transfers arrive together when their mean age is due. The
-/// model assumes at most one rebalancer per venue.
+/// Every transfer counts as an outflow of the bridge, whatever its direction. The model assumes at most one rebalancer
+/// per venue.
 /// </para>
 /// <para>
 /// Orders are routed to liquidity and liquidity follows demand, so random fluctuations could empty one venue after
@@ -55,23 +54,17 @@ namespace ScenarioGrid.Models.Balancers;
 /// </code></example>
 [Component("liquidity-rebalancer", Family.Balancers)]
 [MaxCount("venues", MaxVenues)]
-[Slot("bridge", "Bridge that carries the liquidity, and adds its delay.")]
-[Slot("venues", "Venues between which liquidity is moved.")]
-[MainParameters("target", "band", "delay", "cost", "speed", "minShare", "outflowRate", "maxDelay", "demandHalfLife")]
+[Slot("bridge", "Bridge that carries the liquidity, which shares its limits, queue, pauses, fee and shortfall.")]
+[Slot("venues", "Venues between which liquidity is moved. One that is closed neither gives nor receives any.")]
+[MainParameters("target", "band", "delay", "cost", "speed", "minShare", "outflowRate", "demandHalfLife")]
 [MainMeasures("imbalance", "movingCost", "inFlight")]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component
 {
     private const int MaxVenues = 16;
-    private const int BatchCount = 48;
-    private const double MinBatchedSeconds = 14_400;
     private const double StopBandShare = 0.1;
-
-    private readonly double _batchSeconds =
-        (p.MaxDelay.IsNone ? Math.Max(p.Delay, MinBatchedSeconds) : p.MaxDelay.Value) / (BatchCount - 1);
 
     private double _closeShare;
     private double _outflowShare;
-    private double _newestBatchAge;
 
     /// <summary>The target allocation of liquidity across venues.</summary>
     public enum Rule
@@ -86,7 +79,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         RootMeanSquare,
     }
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters
     {
         /// <summary>Target allocation of liquidity across venues.</summary>
         public Rule Target { get; init; } = Rule.Demand;
@@ -114,10 +107,6 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         [DelaysNoLosses]
         [Bounds(0, 2_592_000)] public Quantity<Second> Delay { get; init; } = new(900);
 
-        /// <summary>Cap on the total transfer time, including the delay of the bridge. Use none for no cap.</summary>
-        [DelaysNoLosses] [RiskTerm(Looser.Neither)]
-        [Bounds(1, 2_592_000, AllowsNone = true)] public Quantity<Second> MaxDelay { get; init; } = new(Quantity.None);
-
         /// <summary>Highest rate at which a venue's liquidity is withdrawn. Use none for no limit.</summary>
         [Bounds(0, 1e6, AllowsNone = true)] [RiskTerm(Looser.Neither)]
         public Quantity<PerYear> OutflowRate { get; init; } = new(Quantity.None);
@@ -139,15 +128,6 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         /// </summary>
         [DelaysNoLosses]
         [Bounds(1, 2_592_000)] public Quantity<Second> DemandInterval { get; init; } = new(60);
-
-        public IEnumerable<(string Parameter, string Message)> Check()
-        {
-            if (Delay > MaxDelay)
-            {
-                yield return ("delay", FormattableString.Invariant(
-                    $"delay is {Delay.Value} s; it must not be above maxDelay, {MaxDelay.Value} s"));
-            }
-        }
     }
 
     /// <summary>Base reserve of each venue.</summary>
@@ -177,8 +157,8 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Liquidity to add to each venue. A negative value is a withdrawal.</summary>
     public LaneList<Usd> Flow { get; } = Lane.Pushes<Usd>("venues.liquidityFlow");
 
-    /// <summary>Delay of the bridge that carries the liquidity, or 0 without a bridge.</summary>
-    public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
+    /// <summary>Liquidity on its way between venues.</summary>
+    public BridgeTransfers Transfers { get; } = new(p.Delay);
 
     /// <summary>Smoothed demand of each venue, or its square.</summary>
     public Lane<Number> Demand { get; } = Lane.State<Number>(rows: MaxVenues);
@@ -188,15 +168,6 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
 
     /// <summary>Time at which the demand was last updated.</summary>
     public Lane<Second> DemandTime { get; } = Lane.State<Second>();
-
-    /// <summary>Value in transit, grouped by departure time.</summary>
-    public RingBuffer<Usd> InTransit { get; } = new(BatchCount);
-
-    /// <summary>Value in transit that left before the oldest batch.</summary>
-    public Lane<Usd> Delayed { get; } = Lane.State<Usd>();
-
-    /// <summary>Mean time since that value left.</summary>
-    public Lane<Second> DelayedAge { get; } = Lane.State<Second>();
 
     /// <summary>True while liquidity is being moved.</summary>
     public FlagLane IsMoving { get; } = FlagLane.State();
@@ -213,7 +184,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <summary>Value deposited in venues.</summary>
     [Bounds(0)] [Outflow("usd")] public Lane<Usd> Deposited { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Total transfer cost.</summary>
+    /// <summary>Total transfer cost, including the bridge's fee and any shortfall that it passes on.</summary>
     [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] [Outflow("usd")] public Lane<Usd> MovingCost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -223,7 +194,7 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds)
     {
-        var delay = p.Delay + Math.Max(BridgeDelay.Span[0], 0);
+        var delay = p.Delay + Math.Max(Transfers.BridgeTransitTime.Span[0], 0);
         yield return new(Math.Max(0.1 * delay, p.DemandInterval), "its transfers arrive only at the end of a tick");
         if (p.Target == Rule.RootMeanSquare)
         {
@@ -235,10 +206,6 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
     {
         _closeShare = -LaneMath.Expm1(-p.Speed * tick.Years);
         _outflowShare = p.OutflowRate.IsNone ? 1 : -LaneMath.Expm1(-p.OutflowRate * tick.Years);
-
-        // The previous tick's withdrawals left at the start of this tick, and deposits are made at its end.
-        _newestBatchAge = tick.End - Math.Floor(tick.Start / _batchSeconds) * _batchSeconds;
-        InTransit.Begin(tick, _batchSeconds);
     }
 
     protected override void Step(in Tick tick, int i)
@@ -270,42 +237,15 @@ public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Comp
         }
 
         Withdrawn[i] = totalWithdrawn;
-        MovingCost[i] = totalWithdrawn * p.Cost;
         Deposited[i] = totalDeposited;
-        if ((InFlight[i] + totalWithdrawn > 0).None)
-        {
-            return 0;
-        }
-
-        var delay = Vec.Min(p.Delay + Vec.Max(BridgeDelay[i], 0), p.MaxDelay);
+        var ownCost = totalWithdrawn * p.Cost;
+        var (arrived, lost) = Transfers.Step(tick, i, totalWithdrawn - ownCost);
+        MovingCost[i] = ownCost + lost;
 
         // Amounts that a venue rejected are offered again together with the new arrivals.
-        var arrived = Vec.Max(Offered[i] - totalDeposited, 0) + ReceiveDelayed(tick, i, delay);
-        InTransit[0, i] += totalWithdrawn - MovingCost[i];
-        var inTransit = Delayed[i];
-        for (var row = 0; row < BatchCount; row++)
-        {
-            ref var batch = ref InTransit.Slots[row, i];
-            var hasArrived = delay <= _newestBatchAge + InTransit.GetAge(row) * _batchSeconds;
-            arrived += Vec.Where(hasArrived, batch);
-            batch = Vec.Where(!hasArrived, batch);
-            inTransit += batch;
-        }
-
-        InFlight[i] = inTransit + arrived;
+        arrived += Vec.Max(Offered[i] - totalDeposited, 0);
+        InFlight[i] = Transfers.GetUnderWay(i) + arrived;
         return arrived;
-    }
-
-    /// <summary>Adds the oldest batches to the delayed value, and returns that value if it has arrived.</summary>
-    private Vec ReceiveDelayed(in Tick tick, int i, Vec delay)
-    {
-        var oldest = InTransit.Open(i, 0);
-        var total = Delayed[i] + oldest;
-        var ageOfOldest = Math.Max(BatchCount * _batchSeconds, tick.Seconds) + tick.Seconds;
-        var weightedAge = Delayed[i] * (DelayedAge[i] + tick.Seconds) + oldest * ageOfOldest;
-        DelayedAge[i] = Vec.Where(total > 0, weightedAge / total);
-        Delayed[i] = Vec.Where(DelayedAge[i] < delay, total);
-        return total - Delayed[i];
     }
 
     /// <summary>Adds the previous tick's volume, and updates the smoothed demand if that tick ended a period.</summary>

@@ -39,7 +39,7 @@ namespace ScenarioGrid.Models.Bridges;
 ///     proofInterval: 30d}
 /// </code></example>
 [Component("custodian", Family.Bridges)]
-[Slot("market", "Market of the asset in which misappropriated funds are invested.")]
+[Slot("market", "Market of the asset in which misappropriated funds are invested. The liabilities are in dollars.")]
 [MainParameters(
     "liabilities", "proofInterval", "verifyingShare", "misappropriatedShare", "proofCost", "largestAccount",
     "leakRate", "lossChasingRate")]

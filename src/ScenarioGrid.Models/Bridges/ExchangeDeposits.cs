@@ -2,6 +2,7 @@ using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Bridges;
 
@@ -233,6 +234,9 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
+
     /// <summary>True in the tick of a double spend.</summary>
     public FlagLane IsDraining { get; } = FlagLane.Output();
 
@@ -259,7 +263,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         ExpectedLoss[i] += scenarioLoss;
         DrawTheft(tick, i, Vec.Where(RandomPauseRemaining[i] <= 0, theftsPerSecond));
         InsuranceCover.Claim(i, Stolen[i] + ReorgLoss[i]);
-        Credit(tick, i, isOpen & ChainIsUp[i] & (RandomPauseRemaining[i] <= 0));
+        OperatingStatus.IsOperating[i] = isOpen & ChainIsUp[i] & (RandomPauseRemaining[i] <= 0);
+        Credit(tick, i, OperatingStatus.IsOperating[i]);
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         RandomPauseRemaining[i] = Vec.Max(RandomPauseRemaining[i] - tick.Seconds, 0);
     }

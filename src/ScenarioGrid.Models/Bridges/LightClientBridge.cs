@@ -37,8 +37,9 @@ namespace ScenarioGrid.Models.Bridges;
 [Component("light-client-bridge", Family.Bridges)]
 [Protocol("IBC", Scope = "Generic model of a bridge that trusts the validators of the source chain.")]
 [Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
-[Slot("prover", "Provers and proof system on which the verification depends.")]
-[Slot("stake", "Validators of the source chain, whose signatures the light client trusts.")]
+[Slot("prover", "Provers whose queue delays transfers, whose cost the bridge pays, and whose flaws allow a theft.")]
+[Slot("stake", "Validators of the source chain, who rob the bridge if they are corrupt. Their outages delay transfers "
+    + "only through a chain that names them.")]
 [NeedsFirstHost]
 [NeedsSlot("confirmations", "chain", "no reorg could remove a deposit", OffValue = ConfirmationParameters.UntilFinal)]
 [SecuredByStake]
@@ -93,8 +94,11 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>Gas price on the chain that verifies the headers.</summary>
     public GasCost Gas { get; } = new();
 
-    /// <summary>True once bribed validators of the other chain have corrupted it.</summary>
-    public FlagLane IsCorrupted { get; } = FlagLane.Input("stake.isBribed");
+    /// <summary>True once the validators of the other chain have corrupted it.</summary>
+    public FlagLane IsCorrupted { get; } = FlagLane.Input("stake.isCorrupted");
+
+    /// <summary>True if an attack of the scenario bribed them, which is not part of the annual rate.</summary>
+    public FlagLane IsBribed { get; } = FlagLane.Input("stake.isBribed");
 
     /// <summary>Current annual rate at which validators corrupt the source chain.</summary>
     public Lane<PerYear> CorruptionRate { get; } = Lane.Input<PerYear>("stake.corruptionRate");
@@ -141,7 +145,7 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var claim = Vec.Select(corrupted, maxTheft, p.Forgeries.ClaimShare * maxTheft);
         var stolen = Escrow.Steal(i, corrupted | forged, claim);
         Theft.StolenFunds.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(corrupted, stolen);
+        Escrow.ScenarioLoss[i] += Vec.Where(corrupted & IsBribed[i], stolen);
 
         var provingTime = ForgedProofs.RollupTrustAssumptions.ProvingTime[i];
         var verificationTime = 0.5 * p.HeaderInterval + provingTime + p.Forgeries.ExecutionDelay;

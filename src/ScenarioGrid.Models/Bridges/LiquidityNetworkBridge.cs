@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Bridges;
 
@@ -15,7 +16,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// the share k of them is still in transit at its end.
 /// </para>
 /// <code>
-/// due      = queue + outflow h exp(burst Z - burst^2 / 2)
+/// due      = queue + outflow h exp(burst Z - burst^2 / 2) + value that a rebalancer or a treasury sends
 /// k        = (1 - exp(-h / s)) s / h                         1 while no block becomes final
 /// settled  = in transit k h / s + paid (1 - k)               0 while no block becomes final
 /// paid     = min(due, (liquid + settled) / (1 - fee))        0 while paused, or while no deposit is confirmed
@@ -38,7 +39,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("liquidity-network-bridge", Family.Bridges)]
 [Protocol("Across", Scope = "Generic model of providers who pay first and are repaid later.")]
-[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers.")]
+[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers. Its gas price does not.")]
 [NeedsSlot("confirmations", "chain", "no reorg could remove a deposit", OffValue = ConfirmationParameters.UntilFinal)]
 [MainParameters(
     "liquidity", "settlementTime", "outflow", "fee", "confirmations", "burst", "failureRate", "pauseTime",
@@ -112,8 +113,14 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>The pause after a theft, which may be permanent.</summary>
     public Closure Closure { get; } = new(p.PauseTime);
 
+    /// <summary>Transfers of other instances.</summary>
+    public Senders Senders { get; } = new();
+
     /// <summary>Delays of transfers, and their cost.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, ownValue: 0);
+
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
 
     /// <summary>Funds lost to settlement failures.</summary>
     public StolenFunds StolenFunds { get; } = new();
@@ -198,7 +205,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     {
         var isSettling = Confirmations.Observe(i, ChainIsUp[i]);
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i) & ChainIsUp[i] & !Confirmations.IsStalled(i);
-        var demand = p.Outflow * Vec.Max(OutflowMultiple[i], 0) * DrawDemandSeconds(tick, i);
+        OperatingStatus.IsOperating[i] = isOpen;
+        var sent = Senders.Admit(i, room: double.PositiveInfinity);
+        var demand = p.Outflow * Vec.Max(OutflowMultiple[i], 0) * DrawDemandSeconds(tick, i) + sent;
         var due = Queue[i] + demand;
 
         var settlements = tick.Seconds / (p.SettlementTime + Confirmations.ChainFinality[i]);
@@ -223,6 +232,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         Deposited[i] = paid;
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
         PublishWaits(tick, i, demand, isOpen, isSettling);
+        Senders.Release(i, sent, (demand, Queue[i]), payoutRatio: 1 - p.Fee, Confirmations.GetUsualTime(i));
         PauseRemaining[i] = Closure.Pause(i, fails, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
         ExpectedLoss[i] = inTransit * _failureProbability + reorgLoss;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);

@@ -34,7 +34,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("optimistic-bridge", Family.Bridges)]
 [Protocol("Nomad", Scope = "Generic model of a challenge window with watchers.")]
-[Slot("chain", "Chain that carries the deposits and the challenges of claims.")]
+[Slot("chain", "Chain that carries deposits and challenges. Its halts, finality and congestion affect both.")]
 [NeedsFirstHost]
 [DefiningMechanism(
     "the challenge of false claims",

@@ -6,15 +6,26 @@ namespace ScenarioGrid.Models.Defences;
 /// <remarks>
 /// <para>
 /// Each monitored instance, called a part of the system here, has a service level between 0 and 1. It is the lowest of
-/// the following values that the instance publishes. Initial values are those after the first tick, unless the depth
-/// was greater before it:
+/// the values for its family. Initial values are those after the first tick, unless the depth was greater before it:
 /// </para>
 /// <code>
-/// availability  = share of requests answered, or 0 while it is down or its price is stale or wrong
-/// solvency      = min(assets per dollar of claims, 1 - haircut)
-/// liquidity     = depth / (depthNeeded * initial depth)
 /// timeliness    = (initial delay + toleratedDelay) / delay
+/// chains        0 while halted; timeliness of inclusion and finality
+/// rollups       the same; 1 - share stolen
+/// bridges       0 while paused or stopped; backing; timeliness
+/// lenders       0 while closed, or while withdrawals are blocked; 1 - haircut
+/// exchanges     0 while closed; 1 - haircut
+/// treasuries    0 while paused
+/// tokens        price / par; backing
+/// oracles       0 while the price is stale or wrong
+/// venues        0 while closed; depth / (depthNeeded * initial depth)
+/// services      share of requests answered; timeliness
 /// </code>
+/// <para>
+/// A lender or an exchange is closed while it is paused, its chain is halted, or it rejects the price of any of its
+/// oracles. A freeze of new loans does not count, because users can still repay and withdraw. Neither does a rollup's
+/// queue of withdrawals, so limit its withdrawalDelay separately.
+/// </para>
 /// <para>
 /// The system's service level is that of its weakest part. An outage starts when it falls below fullService, and ends
 /// once it has been back at fullService for the time hold. A part has failed once its level is below failure.
@@ -40,7 +51,7 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("service-level", Family.Defences)]
 [RequiresAnySlot("parts")]
-[Slot("parts", "Instances whose service is monitored.")]
+[Slot("parts", "Instances whose pauses, halts, delays, depth and solvency count. Their fees do not.")]
 [MainParameters("fullService", "failure", "hold", "toleratedDelay", "depthNeeded")]
 [MainMeasures("level", "recoveryTime", "degradedTime", "hasFailed")]
 public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
@@ -72,6 +83,15 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
     /// <summary>True while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
     public FlagLaneList IsUp { get; } = FlagLane.Inputs("parts.isUp?", fallback: true);
+
+    /// <summary>True while a protocol is neither paused nor halted, and accepts its oracles' prices.</summary>
+    public FlagLaneList IsOperating { get; } = FlagLane.Inputs("parts.isOperating?", fallback: true);
+
+    /// <summary>True while a lender's depositors cannot withdraw.</summary>
+    public FlagLaneList IsBlocked { get; } = FlagLane.Inputs("parts.withdrawalsBlocked?", fallback: false);
+
+    /// <summary>Price of a pegged token divided by par.</summary>
+    public LaneList<Number> PegRatio { get; } = Lane.Inputs<Number>("parts.pegRatio?", fallback: 1);
 
     /// <summary>True once a part has begun a pause that never ends.</summary>
     public FlagLaneList IsClosed { get; } = FlagLane.Inputs("parts.isClosed?", fallback: false);
@@ -219,8 +239,9 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
         var needed = p.DepthNeeded * InitialDepth[part][i];
         var hasGoodPrice = IsFresh[part][i] & IsAccurate[part][i];
-        var availability = Vec.Min((IsUp[part][i] & hasGoodPrice).ToIndicator(), Availability[part][i]);
-        var solvency = Vec.Min(Backing[part][i], 1 - Haircut[part][i]);
+        var isServing = IsUp[part][i] & IsOperating[part][i] & !IsBlocked[part][i];
+        var availability = Vec.Min((isServing & hasGoodPrice).ToIndicator(), Availability[part][i]);
+        var solvency = Vec.Min(Vec.Min(Backing[part][i], PegRatio[part][i]), 1 - Haircut[part][i]);
         var liquidity = Vec.Select(depth < needed, depth / needed, 1);
         var timeliness = Vec.Min((InitialDelay[part][i] + p.ToleratedDelay) / Vec.Max(wait, 1), 1);
         return Vec.Clamp(Vec.Min(Vec.Min(availability, solvency), Vec.Min(liquidity, timeliness)), 0, 1);

@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Governance;
 
@@ -96,6 +97,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft, p.Owner);
 
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
+
     /// <summary>The claim on an insurer for the value stolen.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
 
@@ -169,6 +173,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
         IsPaused[i] = !isOpen;
+        OperatingStatus.IsOperating[i] = isOpen;
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         var target = new Theft.Target(Funds[i], OutflowLimit, isOpen, Halted.IsOn(i));
         var theft = Theft.Step(tick, i, LostQuorum.GetIntrusion(tick, i, Funds[i]), target);

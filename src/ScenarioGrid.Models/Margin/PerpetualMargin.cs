@@ -40,7 +40,8 @@ namespace ScenarioGrid.Models.Margin;
 /// <para>
 /// If the venue cannot absorb a liquidation, the backstop vault takes the position over once E is below
 /// backstopThreshold * M. It unwinds the position on the venue, and is itself deleveraged if its equity is exhausted.
-/// A bankrupt position for which the vault has no room is deleveraged at once.
+/// If the vault has no room for a bankrupt position, the fund and the vault pay its deficit. It is then closed at once
+/// against profitable positions at the mark price, which counts in adlNotional.
 /// </para>
 /// <para>
 /// Each bankrupt position in turn reserves its whole deficit in the fund and the vault. The share that they cannot
@@ -71,7 +72,10 @@ namespace ScenarioGrid.Models.Margin;
 ///     openInterest: 500M USD, initialMargin: 5 %, maintenanceFraction: 60 %}
 /// </code></example>
 [Component("perpetual-margin", Family.Margin)]
-[Protocol("dYdX v4", "Hyperliquid", Scope = "Generic model that combines mechanisms of both exchanges.")]
+[Protocol(
+    "dYdX v4", "Hyperliquid",
+    Scope = "Generic model that combines mechanisms of both exchanges. Unlike at Hyperliquid, a full vault still "
+        + "pays the deficits of other positions.")]
 [OracleMatchesVenue]
 [Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
 [Slot("router", "Venue or router at which liquidated positions are closed.")]

@@ -2,6 +2,7 @@ using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Margin;
 
@@ -223,6 +224,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
+
     public Valuation Valuation { get; } = new("market.price");
 
     public ForcedClosures ForcedClosures { get; } = new();
@@ -375,6 +379,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
+        OperatingStatus.IsOperating[i] = isOpen;
         var demand = _volume * tick.Seconds
             * LaneMath.Exp(_burst * tick.Normal(DemandDraw, i) - 0.5 * _burst * _burst);
         var longShare = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);

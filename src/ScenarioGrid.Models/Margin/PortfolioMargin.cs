@@ -2,6 +2,7 @@ using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin;
@@ -159,6 +160,9 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
 
     public PriceCheck PriceCheck { get; }
 
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
+
     public ForcedClosures ForcedClosures { get; } = new();
 
     /// <summary>True while the chain produces blocks.</summary>
@@ -302,6 +306,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         Purchases.Settle(i);
         ForcedClosures.Reset(i);
         OptionAccounts.AdlNotional[i] = 0;
+        OperatingStatus.IsOperating[i] = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
         var isOpen = IsOpen(i);
         var hedged = _isHedgeDue ? HedgeMakers(tick, i, isOpen) : Vec.Zero;
         var takenOver = Liquidate(tick, i, isOpen, hedged);

@@ -86,7 +86,8 @@ public enum PegBackingType
     Scope = "Generic model of the token's price and of a run, not of its contracts.")]
 [StartsNearPar]
 [LoansFitSupply]
-[Slot("bridge", "Bridge or custodian that backs the token. Without it, no theft affects the backing.")]
+[Slot("bridge", "Bridge, rollup or custodian that backs the token. Its thefts lower the price, and a bridge's pause "
+    + "stops redemptions. Redemptions do not use its outflow limit, because the bridge simulates its own run.")]
 [Slot("underlying", "Market of the asset to which the token is pegged. Without it, that is the dollar.")]
 [Slot("venue", "Venue or router at which exiting holders sell.")]
 [DefiningMechanism(

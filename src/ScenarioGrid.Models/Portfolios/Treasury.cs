@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Routing;
+using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios.Parts;
 
@@ -13,9 +15,10 @@ namespace ScenarioGrid.Models.Portfolios;
 /// native      the share saleShare of the native tokens is sold evenly over saleTime.
 ///             If the venue is closed or fills too little, the sale continues at that pace until it is complete.
 /// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
-///             A sale for a bill is 2 % larger than the bill. Proceeds arrive after the bridge delay on average.
+///             A sale for a bill is 2 % larger than the bill. Proceeds arrive once the bridge has paid them.
 /// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
-/// holdings    are valued at the venue's price, or at the market price while the venue is closed or empty
+/// holdings    are valued at the venue's price, or at the market price while the venue is closed or empty.
+///             Proceeds that wait at the bridge are valued at its known backing.
 /// saleCost    = tokens sold * market price without the lasting impact of the treasury's sales - proceeds
 /// </code>
 /// <para>
@@ -34,9 +37,9 @@ namespace ScenarioGrid.Models.Portfolios;
 ///     expenses: 17M USD/yr}
 /// </code></example>
 [Component("treasury", Family.Portfolios)]
-[Slot("bridge", "Bridge that the proceeds of sales must cross, which delays them.")]
-[Slot("ownRouter", "Venue or router at which the treasury sells its own token.")]
-[Slot("router", "Venue or router at which the treasury sells ether.")]
+[Slot("bridge", "Bridge that the proceeds of sales must cross, with its limits, queue, pauses, fee and shortfall.")]
+[Slot("ownRouter", "Venue or router at which the treasury sells its own token, with its fee, depth and pauses.")]
+[Slot("router", "Venue or router at which the treasury sells ether, with its fee, depth and pauses.")]
 [MainParameters("dollars", "ether", "ownTokens", "expenses", "runway", "saleShare", "saleTime")]
 [MainMeasures("isInsolvent", "survivalTime", "netAssetValue", "saleCost")]
 public sealed class Treasury(Treasury.Parameters p) : Component
@@ -95,14 +98,17 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Cost of the sales of native tokens.</summary>
     public ExecutionCost NativeCost { get; } = new("ownRouter");
 
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
+
     /// <summary>Market price of ether.</summary>
     public Lane<UsdPerToken> EtherMarketPrice { get; } = Lane.Input<UsdPerToken>("router/market.price");
 
     /// <summary>Market price of the native token.</summary>
     public Lane<UsdPerToken> NativeMarketPrice { get; } = Lane.Input<UsdPerToken>("ownRouter/market.price");
 
-    /// <summary>Time that sale proceeds need to cross the bridge.</summary>
-    public Lane<Second> BridgeDelay { get; } = Lane.Input<Second>("bridge.delay", fallback: 0);
+    /// <summary>Sale proceeds on their way to the treasury.</summary>
+    public BridgeTransfers Transfers { get; } = new(ownDelay: 0);
 
     /// <summary>Pause switch. While it is on, the treasury sells nothing.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
@@ -110,9 +116,6 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Dollars held.</summary>
     [PaidFrom("cash", "unpaid")]
     [Reserve] [Bounds(0)] public Lane<Usd> Cash { get; } = Lane.Output<Usd>(0, Aggregation.Min);
-
-    /// <summary>Sale proceeds in transit.</summary>
-    public Lane<Usd> InTransit { get; } = Lane.State<Usd>();
 
     /// <summary>Ether held.</summary>
     public Lane<Token> EtherHeld { get; } = Lane.State<Token>();
@@ -123,8 +126,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Initial number of native tokens.</summary>
     public Lane<Token> InitialNativeTokens { get; } = Lane.State<Token>();
 
-    /// <summary>Expenses that fell due in the previous tick.</summary>
-    public Lane<Usd> PreviousBill { get; } = Lane.State<Usd>();
+    /// <summary>Expenses that fell due in the previous tick, and in the tick before it.</summary>
+    public Lane<Usd> PreviousBills { get; } = Lane.State<Usd>(rows: 2);
 
     /// <summary>Expenses that are due.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();
@@ -145,7 +148,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
 
     /// <summary>
     /// Value of the ether and native tokens sold, at the prices that the markets would have had without these sales,
-    /// less the proceeds. It excludes other price moves, and the fall in value of the tokens that are kept.
+    /// less the proceeds after any bridge. It excludes other price moves, and the fall in value of the tokens that are
+    /// kept.
     /// </summary>
     [DisplayName("cost of selling")]
     [Goal(MeasureGoal.CapitalEfficiency)]
@@ -166,7 +170,6 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     protected override void Start(in Tick tick, int i)
     {
         Cash[i] = p.Dollars;
-        InTransit[i] = 0;
         EtherHeld[i] = p.Ether / GetEtherPrice(i);
         NativeHeld[i] = p.OwnTokens / GetNativePrice(i);
         InitialNativeTokens[i] = NativeHeld[i];
@@ -191,11 +194,10 @@ public sealed class Treasury(Treasury.Parameters p) : Component
             + NativeCost.Settle(tick, i, NativeSales, nativeSold, nativeProceeds);
         EtherCost.Record(i, EtherMarketPrice[i]);
         NativeCost.Record(i, NativeMarketPrice[i]);
-        InTransit[i] += etherProceeds + nativeProceeds - lossWithinTick;
-        var arrivedShare = Vec.Select(BridgeDelay[i] > 0, -LaneMath.Expm1(-tick.Seconds / BridgeDelay[i]), 1);
-        var arrived = InTransit[i] * arrivedShare;
-        InTransit[i] -= arrived;
+        var (arrived, lost) = Transfers.Step(tick, i, Vec.Max(etherProceeds + nativeProceeds - lossWithinTick, 0));
+        SaleCost[i] += lost;
         Cash[i] += arrived;
+        OperatingStatus.IsOperating[i] = !Halted.IsOn(i);
 
         Pay(i);
         SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
@@ -213,10 +215,14 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] -= paid;
         Owed[i] = due - paid;
 
-        // A sale takes one tick, or two at a router, so even a solvent treasury without dollars pays that late.
-        var newBills = _expensesDue + Vec.Where(EtherSales.Latency[i] > 1, PreviousBill[i]);
+        // A sale takes one tick. A router and a bridge add one each, so even a solvent treasury may pay that late.
+        var hasRouter = EtherSales.Latency[i] > 1;
+        var hasBridge = Transfers.HasBridge(i);
+        var newBills = _expensesDue + Vec.Where(hasRouter | hasBridge, PreviousBills[0, i])
+            + Vec.Where(hasRouter & hasBridge, PreviousBills[1, i]);
         var earlierBills = Vec.Max(Owed[i] - newBills, 0);
-        PreviousBill[i] = _expensesDue;
+        PreviousBills[1, i] = PreviousBills[0, i];
+        PreviousBills[0, i] = _expensesDue;
         var uncovered = Owed[i] - GetExpectedDollars(i);
         Unpaid[i] = Vec.Max(earlierBills, uncovered);
 
@@ -229,7 +235,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var isOpen = !Halted.IsOn(i);
         var etherPrice = GetEtherPrice(i);
         var openEther = EtherSales.Open[i];
-        var expectedCash = Cash[i] + InTransit[i] + openEther * etherPrice;
+        var expectedCash = Cash[i] + Transfers.GetUnderWay(i) + openEther * etherPrice;
         var buffer = p.Expenses * p.Runway;
         var refill = Vec.Where(expectedCash - Owed[i] < 0.5 * buffer, buffer);
         var shortfall = (1 + SaleMargin) * Owed[i] + refill - expectedCash;
@@ -256,7 +262,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     }
 
     /// <summary>Returns the proceeds in transit plus the value of the ether.</summary>
-    private Vec GetExpectedDollars(int i) => InTransit[i] + EtherHeld[i] * GetEtherPrice(i);
+    private Vec GetExpectedDollars(int i) => Transfers.GetExpected(i) + EtherHeld[i] * GetEtherPrice(i);
 
     private Vec GetEtherPrice(int i) => Vec.Max(EtherSales.ValuationPrice(i, EtherMarketPrice[i]), MinPrice);
 

@@ -26,8 +26,9 @@ namespace ScenarioGrid.Models.Rollups;
 /// because all later roots build on the disputed one. A dispute that opens and closes within one tick pauses none.
 /// </para>
 /// <para>
-/// The expected loss counts bugs, hostile upgrades and failures of the watchers and of the dispute game at their rates.
-/// Losses to the scenario, and to claims that win through censorship or congestion, are counted as simulated.
+/// The expected loss counts bugs, hostile upgrades, corrupt validators and failures of the watchers and of the dispute
+/// game at their rates. Losses to the scenario, to a parent rollup's thefts, and to claims that win through censorship
+/// or congestion are counted as simulated.
 /// </para>
 /// <para>Source: derived for this model. See the parts for disputes, withdrawals and the sequencer.</para>
 /// </remarks>
@@ -41,9 +42,11 @@ namespace ScenarioGrid.Models.Rollups;
 [Protocol(
     "Arbitrum", "Optimism", "OP Stack", "Base", Scope = "Generic model. Set the chain's own window, bonds and delays.")]
 [Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
-[Slot("prover", "Provers and proof system on which the verification depends.")]
-[Slot("chain", "Parent chain on which the rollup settles.")]
-[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain.")]
+[Slot("prover", "Provers whose queue delays withdrawals, whose cost the rollup pays, and whose flaws allow a theft.")]
+[Slot("chain", "Parent chain on which the rollup settles. Its halts, finality, queue and gas price reach the rollup, "
+    + "as does a theft by its validators or from a parent rollup. Its reorganisations do not.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain. Its "
+    + "halts do not reach the rollup, and withheld data is not modelled.")]
 [NeedsFirstHost]
 [DefiningMechanism(
     "the challenge of false claims",
@@ -156,7 +159,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     {
         var trust = RollupTrustAssumptions;
         var interval = Vec.Max(p.PostInterval, trust.ProofInterval[i]);
-        var timeToRoot = Sequencer.OutageWait(i) + 0.5 * interval;
+        var timeToRoot = Sequencer.GetPostingWait(i) + 0.5 * interval;
         var rootAge = timeToRoot + trust.ProofAge[i] + Sequencer.ChainFinality[i];
         var requested = Withdrawals.Step(tick, i, chainUp, rootAge, Disputes.IsDisputed[i] | Disputes.IsGriefed[i]);
         Sequencer.ChainPorts.FinalityDelay[i] =

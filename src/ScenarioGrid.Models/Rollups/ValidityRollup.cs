@@ -44,9 +44,11 @@ namespace ScenarioGrid.Models.Rollups;
 [Protocol(
     "ZKsync", "Starknet", "Scroll", "Linea", Scope = "Generic model. Set the chain's own delays and proof system.")]
 [Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
-[Slot("prover", "Provers and proof system on which the verification depends.")]
-[Slot("chain", "Parent chain on which the rollup settles.")]
-[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain.")]
+[Slot("prover", "Provers whose queue delays withdrawals, whose cost the rollup pays, and whose flaws allow a theft.")]
+[Slot("chain", "Parent chain on which the rollup settles. Its halts, finality, queue and gas price reach the rollup, "
+    + "as does a theft by its validators or from a parent rollup. Its reorganisations do not.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain. Its "
+    + "halts do not reach the rollup, and withheld data is not modelled.")]
 [NeedsFirstHost]
 [MainParameters(
     "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",
@@ -144,7 +146,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     private void Withdraw(in Tick tick, int i, Mask chainUp)
     {
         var trust = ForgedProofs.RollupTrustAssumptions;
-        var timeToBatch = Sequencer.OutageWait(i) + 0.5 * trust.ProofInterval[i];
+        var timeToBatch = Sequencer.GetPostingWait(i) + 0.5 * trust.ProofInterval[i];
         var rootAge = timeToBatch + trust.ProofAge[i] + Sequencer.ChainFinality[i];
         var requested = Withdrawals.Step(tick, i, chainUp, rootAge, ForgedProofs.IsFrozen[i]);
         var wait = timeToBatch + trust.TimeToProof(i) + Sequencer.FinalityAfter(i, Withdrawals.Paused[i]);

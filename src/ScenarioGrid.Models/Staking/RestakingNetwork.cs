@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Staking;
 /// buffer       = c * R / V - 1
 /// reward       = payment * V / (value of all stake)
 /// attack rate  = attackRate / (1 + (1 + buffer)^4)        the first attack takes all value
-/// expectedLoss = losses to these attacks at their rate + losses to cascades on the path
+/// expectedLoss = losses to these attacks and to corrupt validators at their rates + staged losses and cascades
 /// netLoss      = expectedLoss + h * operatorFaults * R - h * payment * V
 /// lossBound    = (1 + 1 / buffer) / operators             maximum share of R lost in the cascade after one fault
 /// </code>
@@ -42,7 +42,8 @@ namespace ScenarioGrid.Models.Staking;
 /// </code></example>
 [Component("restaking-network", Family.Staking)]
 [Protocol("EigenLayer", "Symbiotic", Scope = "Generic model of operators whose stake secures several services.")]
-[Slot("stake", "Validators whose stake is restaked.")]
+[Slot("stake", "Validators whose stake is restaked, and whose exits and slashing weaken the services. If they name "
+    + "this network in their slot restaking, they also rob the services when they corrupt their chain.")]
 [DefiningMechanism("the stake that secures the services", "restakedShare")]
 [MainParameters(
     "restakedShare", "services", "value", "operators", "operatorsPerService", "threshold", "payment", "attackRate",
@@ -116,6 +117,18 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     /// <summary>Price of the token.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("stake/market.price");
 
+    /// <summary>True if the validators can steal from restaked services.</summary>
+    public FlagLane IsAtStake { get; } = FlagLane.Input("stake.securesServices");
+
+    /// <summary>True once the validators have corrupted their chain.</summary>
+    public FlagLane StakeIsCorrupted { get; } = FlagLane.Input("stake.isCorrupted");
+
+    /// <summary>True if an attack of the scenario bribed them, which is not part of the annual rate.</summary>
+    public FlagLane StakeIsBribed { get; } = FlagLane.Input("stake.isBribed");
+
+    /// <summary>Annual rate at which the validators corrupt their chain.</summary>
+    public Lane<PerYear> CorruptionRate { get; } = Lane.Input<PerYear>("stake.corruptionRate");
+
     /// <summary>Share of all stake that faults and attacks burn.</summary>
     public Lane<Fraction> Burned { get; } = Lane.Push<Fraction>("stake.burned");
 
@@ -146,9 +159,9 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
     [DisplayName("net loss from restaking")]
     public Lane<Usd> NetLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value that attacks have taken after a fault.</summary>
+    /// <summary>Value that attacks have taken after a fault, or that corrupt validators have taken.</summary>
     [BorneBy("the services' users", "expectedLoss", "netLoss")] [Cumulative]
-    [Loss] [DisplayName("value taken in cascades")]
+    [Loss] [DisplayName("value taken from the services")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <inheritdoc/>
@@ -165,7 +178,18 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         var draws = tick.Words(FaultDraw, i);
         var faults = (draws.Uniform0 < _faultProbability) & (Value[i] > 0);
         var stolen = faults.Any ? RunCascade(i, faults, Vec.Floor(draws.Uniform1 * p.Operators)) : 0;
-        Publish(i, tick.Years, stolen);
+        Publish(i, tick.Years, stolen + StealWithChain(i));
+    }
+
+    /// <summary>Applies the validators' theft, and returns it if they were bribed.</summary>
+    /// <remarks>After a random theft the value stays, so that the expected loss can count it at its rate.</remarks>
+    private Vec StealWithChain(int i)
+    {
+        var isRobbed = StakeIsCorrupted[i] & IsAtStake[i];
+        var byBribed = Vec.Where(isRobbed & StakeIsBribed[i], p.Value * RemainingShare[i]);
+        Stolen[i] = Vec.Select(isRobbed, p.Value.Value, Stolen[i]);
+        RemainingShare[i] = Vec.Where(!(byBribed > 0), RemainingShare[i]);
+        return byBribed;
     }
 
     /// <summary>Slashes one operator and simulates the cascade of attacks that then become profitable.</summary>
@@ -184,7 +208,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
 
         var stolenShare = Vec.Load(stolenShares, 0);
         Burned[i] = Vec.Load(slashedShares, 0) * p.RestakedShare;
-        Stolen[i] += stolenShare * Value[i];
+        Stolen[i] = Vec.Min(Stolen[i] + stolenShare * Value[i], p.Value.Value);
         RemainingShare[i] = Vec.Max(RemainingShare[i] * (1 - stolenShare), 0);
         return stolenShare * Value[i];
     }
@@ -198,6 +222,7 @@ public sealed class RestakingNetwork(RestakingNetwork.Parameters p) : Component
         Buffer[i] = costToGain - 1;
         LossBound[i] = Vec.Where(Value[i] > 0, RestakingGraph.CascadeLossBound(Buffer[i], 1 / p.Operators));
         var attackRate = LogitAttackChoice.Share(costToGain, 1) * p.AttackRate;
+        attackRate += Vec.Where(IsAtStake[i], CorruptionRate[i]);
         ExpectedTheft.Accumulate(i, Value[i], attackRate, years, stolen);
         NetLoss[i] = ExpectedTheft.ExpectedLoss[i] + (restaked * p.OperatorFaults - Value[i] * p.Payment) * years;
     }

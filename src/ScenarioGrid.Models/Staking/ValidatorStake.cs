@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Staking.Parts;
 
@@ -49,8 +50,8 @@ namespace ScenarioGrid.Models.Staking;
 /// only by the chain's parameters participation or attackerShare.
 /// </para>
 /// <para>
-/// Random attacks count in isCorrupted and stolen. Their aftermath is not simulated, so that expectedLoss can count
-/// them at their rate.
+/// Random attacks count in isCorrupted and stolen. They rob the chain's rollups, light-client bridges and restaked
+/// services. Their aftermath for the stake is not simulated, so that expectedLoss can count them at their rate.
 /// </para>
 /// <para>
 /// After a bribery nothing is left to protect. The measures cost and coverPrice keep their last values, and
@@ -75,9 +76,11 @@ namespace ScenarioGrid.Models.Staking;
 ///     slashedShare: 100 %, unbondingTime: 7d}
 /// </code></example>
 [Component("validator-stake", Family.Staking)]
-[Slot("market", "Market of the staked token.")]
+[Slot("market", "Market of the staked token. A fall causes exits and lowers the cost of an attack. Exits sell there.")]
 [Slot("restaking", "Restaked services, which add to the yield and to the value that validators can steal.")]
-[Slot("rollup", "Rollup that settles on the chain, and adds to the value secured.", IsClient = true)]
+[Slot("rollup", "Rollup that settles on the chain, and adds to the value secured. Corrupt validators rob every rollup "
+    + "on their chain, so add the value of any others to securedValue.", IsClient = true)]
+[SecuresItsRollup]
 [DefiningMechanism("slashing", "slashedShare")]
 [MainParameters(
     "securedValue", "slashedShare", "unbondingTime", "initialStake", "issuance", "requiredYield", "evidenceTime",
@@ -191,8 +194,8 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> FaultShare { get; init; } = new(0.15);
 
         /// <summary>
-        /// Value that an attacker who corrupts the chain can steal from bridges, venues and lenders, excluding rollups
-        /// (assumed, not calibrated).
+        /// Value that an attacker who corrupts the chain can steal from bridges, venues and lenders, apart from the
+        /// instances in the slots rollup and restaking (assumed, not calibrated).
         /// </summary>
         [Bounds(0, 1e13)] public Quantity<Usd> SecuredValue { get; init; } = new(5e9);
 
@@ -275,6 +278,9 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>True once bribed validators have corrupted the chain. It secures no value after that.</summary>
     public FlagLane IsBribed { get; } = FlagLane.Output();
 
+    /// <summary>True if restaked services are part of the value at stake.</summary>
+    public FlagLane SecuresServices { get; } = FlagLane.Output();
+
     /// <summary>True until bribed validators corrupt the chain.</summary>
     public FlagLane IsIntact { get; } = FlagLane.State(true);
 
@@ -335,7 +341,10 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     [Loss] [DisplayName("stake lost to the inactivity leak")]
     [Bounds(0)] public Lane<Usd> Leaked { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value stolen by corrupting the chain.</summary>
+    /// <summary>
+    /// Value stolen by corrupting the chain. It includes what its rollup, restaked services and light-client bridges
+    /// report as stolen, so do not add them.
+    /// </summary>
     [BorneBy("the chain's users", "expectedLoss", "isCorrupted", "linked.victimLoss")] [Cumulative]
     [Loss] [DisplayName("value taken by corrupt validators")]
     [Bounds(0)] public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -461,8 +470,12 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
         var tokensAtRisk = Staked[i] * CostOfCorruption(CorruptingShare, _caughtProbability, p.SlashedShare);
         var isIntact = !IsBribed[i];
         Cost[i] = Vec.Select(isIntact, tokensAtRisk * MarketPrice[i], Cost[i]);
-        var secured = p.SecuredValue + RollupValue[i] + ServiceValue[i];
+
+        // The expected loss counts random attacks at their rate, so it must not also see the rollup that one emptied.
+        var isEmptied = IsCorrupted[i] & isIntact;
+        var secured = Vec.Select(isEmptied, AtStake[i], p.SecuredValue + RollupValue[i] + ServiceValue[i]);
         AtStake[i] = Vec.Where(isIntact, secured);
+        SecuresServices[i] = ServiceValue[i] > 0;
         var coverPrice = Vec.Min(secured / Vec.Max(tokensAtRisk, 1e-6), 1e12);
         CoverPrice[i] = Vec.Select(isIntact, coverPrice, CoverPrice[i]);
         IsUncovered[i] = !isIntact | (Cost[i] < secured);

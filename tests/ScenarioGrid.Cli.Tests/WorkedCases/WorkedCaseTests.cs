@@ -28,6 +28,8 @@ public class WorkedCaseTests
     [InlineData("bridges/halt-with-a-fast-refill", RunStatus.Fail)]
     [InlineData("bridges/recorded-burst", RunStatus.Fail)]
     [InlineData("bridges/recorded-burst-fits", RunStatus.Pass)]
+    [InlineData("defences/paused-lender", RunStatus.Fail)]
+    [InlineData("rollups/corrupted-parent", RunStatus.Fail)]
     [InlineData("governance/low-quorum", RunStatus.Pass)]
     [InlineData("governance/quorum-above-turnout", RunStatus.Fail)]
     [InlineData("governance/unreachable-quorum", RunStatus.Fail)]

@@ -22,7 +22,7 @@ public class LiquidityRebalancerTests
         {
             var fixture = new Fixture(Immediate with
             {
-                Target = rule, Cost = new(cost), Delay = new(delay), MaxDelay = new(600), Speed = new(speed),
+                Target = rule, Cost = new(cost), Delay = new(delay), Speed = new(speed),
             }, start);
             var paid = 0.0;
             for (var tick = 0; tick < 60; tick++)
@@ -108,8 +108,7 @@ public class LiquidityRebalancerTests
     [Fact]
     public void Liquidity_stays_in_transit_for_the_delay()
     {
-        var fixture = new Fixture(Immediate with { Delay = new(120), MaxDelay = new(564) }, 3e6, 1e6);
-        fixture.Rebalancer.BridgeDelay.Span.Fill(60);
+        var fixture = new Fixture(Immediate with { Delay = new(180) }, 3e6, 1e6);
         fixture.Step();
         var taken = 3e6 - fixture.Values[0];
         Assert.True(taken > 0);
@@ -173,15 +172,11 @@ public class LiquidityRebalancerTests
     }
 
     [Fact]
-    public void A_delay_above_the_maximum_is_rejected() =>
-        Assert.Equal("delay", (Immediate with { Delay = new(100), MaxDelay = new(50) }).Check().Single().Parameter);
-
-    [Fact]
     public void A_fixed_seed_gives_the_pinned_result()
     {
         var fixture = new Fixture(new() { MinShare = new(0) }, 4e6, 2e6, 1e6) { Demand = [1e5, 3e5, 2e5] };
         fixture.Step(500);
-        Assert.Equal([1710692.2482116232, 3140478.1244551032, 2013834.2436935655], fixture.Values);
+        Assert.Equal([1710692.2482116232, 3129535.6196186421, 2004107.8460983566], fixture.Values);
     }
 
     /// <summary>A rebalancer with stub venues that execute the requested deposits and withdrawals.</summary>

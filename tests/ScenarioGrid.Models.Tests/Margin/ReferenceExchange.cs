@@ -180,6 +180,7 @@ internal sealed class ReferenceExchange
     {
         var orders = 0.0;
         var bankrupt = new List<(Position Position, double Tokens)>();
+        var stranded = new List<(Position Position, double Tokens)>();
         foreach (var position in Find(market).Where(held => side * held.Size > 1e-9 && healths[held.Owner] < 1))
         {
             var held = Math.Abs(position.Size);
@@ -198,10 +199,14 @@ internal sealed class ReferenceExchange
                 TakeOver(position, held - ordered - (needed - covered));
             }
 
-            bankrupt.Add((position, deficitPerToken > 0 ? Math.Abs(position.Size) - ordered : 0));
+            var left = deficitPerToken > 0 ? Math.Abs(position.Size) - ordered : 0;
+            var funded = _p.Backstop.InitialBackstop > 0 ? Math.Max(left - (needed - covered), 0) : 0;
+            bankrupt.Add((position, left - funded));
+            stranded.Add((position, funded));
         }
 
         Deleverage(bankrupt.FindAll(entry => entry.Tokens > 1e-9));
+        Deleverage(stranded.FindAll(entry => entry.Tokens > 1e-9), isFunded: true);
         return orders;
     }
 
@@ -222,9 +227,11 @@ internal sealed class ReferenceExchange
         Liquidated += tokens * price;
     }
 
-    /// <summary>Closes positions of one side against the other at their mean bankruptcy price. Returns the value.
+    /// <summary>
+    /// Closes positions of one side against the other at their mean bankruptcy price, or at the mark price if the funds
+    /// pay their deficit. Returns the value.
     /// </summary>
-    private double Deleverage(List<(Position Position, double Tokens)> bankrupt)
+    private double Deleverage(List<(Position Position, double Tokens)> bankrupt, bool isFunded = false)
     {
         if (bankrupt is not [({ Side: var side, Market: var market }, _), ..])
         {
@@ -233,7 +240,7 @@ internal sealed class ReferenceExchange
 
         var mark = _prices[market];
         var amount = bankrupt.Sum(entry => entry.Tokens);
-        var price = bankrupt.Sum(entry => entry.Tokens * BankruptcyPrice(entry.Position)) / amount;
+        var price = isFunded ? mark : bankrupt.Sum(entry => entry.Tokens * BankruptcyPrice(entry.Position)) / amount;
         double EquityAfter(Position other) => Equity(other.Owner) + other.Size * (price - mark);
         double Rank(Position other)
         {
@@ -253,11 +260,21 @@ internal sealed class ReferenceExchange
         var unlisted = Math.Clamp(-side * _unlistedSizes[market], 0, unmatched);
         _unlistedSizes[market] += side * unlisted;
         var share = 1 - (unmatched - unlisted) / amount;
+        var deficit = 0.0;
         foreach (var (position, tokens) in bankrupt)
         {
             var bankruptcyPrice = BankruptcyPrice(position);
-            BadDebt += share * tokens * Math.Max(side * (bankruptcyPrice - mark), 0);
+            deficit += share * tokens * Math.Max(side * (bankruptcyPrice - mark), 0);
             position.Trade(side * share * tokens, bankruptcyPrice);
+        }
+
+        if (isFunded)
+        {
+            PayLoss(deficit);
+        }
+        else
+        {
+            BadDebt += deficit;
         }
 
         AdlNotional += share * amount * mark;

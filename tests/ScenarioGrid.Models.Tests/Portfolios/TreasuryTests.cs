@@ -53,9 +53,12 @@ public class TreasuryTests
     public void Proceeds_wait_for_the_bridge()
     {
         var (treasury, harness) = Run(LowReserves with { SaleShare = new(0.1), SaleTime = new(Day) });
-        harness.Set(treasury.BridgeDelay, 10 * Day).Step(3);
-        Assert.Equal(10e6, Value(treasury.Cash) + Value(treasury.InTransit), 1);
-        Assert.InRange(Value(treasury.Cash), 0.5e6, 3e6);
+        harness.Set(treasury.Transfers.BridgeTransitTime, 10 * Day).Step(10);
+        Assert.Equal(10e6, Value(treasury.Transfers.Travelling), 1);
+        Assert.Equal(0, Value(treasury.Cash));
+
+        harness.Step();
+        Assert.Equal(10e6, Value(treasury.Cash), 1);
     }
 
     /// <summary>Of five blocks with 2M each, four follow the first.</summary>

@@ -164,11 +164,16 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
 /// any transfer after that time, even above the limit. Its window advances in whole hours, rounded so that the limit is
 /// stricter.
 /// </para>
+/// <para>
+/// Value that a rebalancer or a treasury sends joins the same queue, and always counts as an outflow. These senders
+/// split their transfers, so the governor holds none as large.
+/// </para>
 /// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
 /// </remarks>
-[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers.")]
+[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers. Its gas price does not.")]
 [Slot("market", "Market of the locked asset, not of the bridged token. Without it, the bridge locks dollars.")]
-[Slot("rollup", "Source rollup, for whose finality transfers wait.")]
+[Slot("rollup", "Source rollup, for whose finality transfers wait. Its thefts do not reach the bridge's escrow. To "
+    + "follow them, name the rollup as the bridge of a peg-market.")]
 public sealed class Escrow(EscrowParameters p) : Part
 {
     private const int HoldHours = 24;
@@ -193,6 +198,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Large transfers that the governor is holding.</summary>
     public DayWindow Large { get; } = new();
 
+    /// <summary>Transfers of other instances.</summary>
+    public Senders Senders { get; } = new();
+
     /// <summary>The nodes through which the bridge observes the chains.</summary>
     public Hosting Hosting { get; } = new();
 
@@ -204,6 +212,9 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Delays of withdrawals, and their cost.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, p.TransferSize);
+
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
 
     /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
@@ -454,6 +465,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         IsPaused[i] = (PauseRemaining[i] > 0) | Halted.IsOn(i);
         var isRunning = !IsPaused[i] & ChainIsUp[i] & isServed & !Confirmations.IsStalled(i);
         var up = isRunning & (signers?.HadQuorum(i, tick.Seconds) ?? true);
+        OperatingStatus.IsOperating[i] = isRunning;
         var stallAge = signers?.StallAge[i] ?? Vec.Zero;
         Downtime[i] = Vec.Select(up, Vec.Min(signers?.StalledSeconds[i] ?? Vec.Zero, tick.Seconds), tick.Seconds);
         var arrivals = tick.Words(draw, i);
@@ -469,11 +481,16 @@ public sealed class Escrow(EscrowParameters p) : Part
         var multiple = demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
         var demand = WithdrawalDemand.Draw(tick, i, multiple, arrivals.Uniform1);
         var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
-        var requested = Vec.Min(demand.Value, notRequested);
-        var notHeld = Enqueue(i, requested, demand.LargeShare);
+        var sent = Senders.Admit(i, notRequested);
+        var byUsers = Vec.Min(demand.Value, notRequested - sent);
+        var requested = byUsers + sent;
+        var large = OutflowLimit.HasGovernor ? byUsers * demand.LargeShare : 0;
+        var notHeld = requested - large;
+        Enqueue(i, notHeld, large);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
         Mask fitsBucket = p.Transfers is not null || OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
-        var burstWait = MeetBurst(tick, i, openingQueue, joined, Vec.Where(up, notHeld * demand.RecordedShare));
+        var recorded = Vec.Where(up, (byUsers - large) * demand.RecordedShare);
+        var burstWait = MeetBurst(tick, i, openingQueue, joined, recorded);
         var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
@@ -493,6 +510,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         };
         PublishWaits(tick, i, new Waits.Demand(requested, joined, Ready[i] + AwaitingLimiter[i]), service);
         DelayMax[i] = Vec.Max(DelayMax[i], service.TransitTime + burstWait);
+        Senders.Release(i, sent, (notHeld, Ready[i] + AwaitingLimiter[i]), GetPayoutRatio(i), service.TransitTime);
 
         // The halt also held up the value that was already in transit, which the queue does not contain.
         var heldUp = Vec.Where(isRunning, requested * Vec.Max(RollupFinality[i] - UsualRollupFinality[i], 0));
@@ -526,7 +544,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         var waits = Waits.Step(tick, i, demand, service, hold);
         RefillUsed[i] = p.Limits.HasBucket ? demand.Requested / Math.Max(p.Limits.BucketRate * tick.Seconds, 1e-9) : 0;
         Held[i] = Large.Sum[i];
-        Queue[i] = demand.Queue + Held[i];
+        Queue[i] = demand.Queue + Held[i] + Senders.SentExcess[i];
         Delay[i] = waits.Delay;
         DelayMax[i] = waits.LongestDelay;
         LivenessCost[i] += waits.Cost;
@@ -584,17 +602,15 @@ public sealed class Escrow(EscrowParameters p) : Part
         Ready[i] = Vec.Clamp(deficit - capacity, 0, Minted[i]);
     }
 
-    /// <summary>Queues the tick's requests, and returns the value of those that are not held as large.</summary>
-    private Vec Enqueue(int i, Vec requested, Vec largeShare)
+    /// <summary>Queues the tick's requests, and holds the large ones.</summary>
+    private void Enqueue(int i, Vec small, Vec large)
     {
         if (!OutflowLimit.HasGovernor)
         {
-            AwaitingLimiter[i] += requested;
-            return requested;
+            AwaitingLimiter[i] += small;
+            return;
         }
 
-        var large = requested * largeShare;
-        var small = requested - large;
         Ready[i] += Large.Add(i, large);
         RecentRequests.Add(i, small);
 
@@ -602,14 +618,16 @@ public sealed class Escrow(EscrowParameters p) : Part
         var overdue = Vec.Max(AwaitingLimiter[i] + small - RecentRequests.Sum[i], 0);
         AwaitingLimiter[i] += small - overdue;
         Ready[i] += overdue;
-        return small;
     }
+
+    private Vec GetPayoutRatio(int i) =>
+        p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
 
     /// <summary>Pays the waiting transfers, except for the given last share of those requested in the tick.</summary>
     /// <returns>The paths on which transfers are left because the escrow is empty.</returns>
     private Mask Pay(int i, Mask up, Vec requested, Vec unverifiedShare)
     {
-        var payoutRatio = p.LossAllocation == LossAllocation.ProRata ? Vec.Max(KnownBacking[i], 1e-9) : 1;
+        var payoutRatio = GetPayoutRatio(i);
         var payable = Vec.Min(Locked[i] / payoutRatio, Minted[i]);
         var available = Vec.Where(up, Vec.Min(OutflowLimit.Tokens[i], payable));
         var paidAfterHold = Vec.Min(Ready[i], available);

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Time;
+
 namespace ScenarioGrid.Models.Bridges.Parts;
 
 /// <summary>Waiting times of requests that are paid in order of arrival, and the cost of the waiting capital.</summary>
@@ -62,7 +64,7 @@ public sealed class Waits(double capitalCost, double ownValue) : Part
         var longest = Vec.Zero;
         if ((service.IsStopped | wasStopped | (openingQueue + demand.Queue > 0)).Any)
         {
-            AddCohort(i, demand.Joined, tick.Seconds);
+            new QueueCohorts(CohortValue, CohortSeconds).Add(i, demand.Joined, tick.Seconds);
             oldest = RemovePaid(i, demand.Queue, service.IsStopped, closing, out longest);
         }
 
@@ -94,35 +96,6 @@ public sealed class Waits(double capitalCost, double ownValue) : Part
         var age = Vec.Select(isFull, oldest, Vec.Min(oldest, StoppageAge[i]));
         var unforeseen = Vec.Max(age - Vec.Max(PauseAge[i], 0.5 * tick.Seconds), 0);
         return Vec.Select(service.IsStopped, unforeseen, service.StallAge);
-    }
-
-    /// <summary>
-    /// Adds the newest cohort. To make room, it merges the two neighbours whose merger changes the area under the
-    /// cumulative arrivals least (Visvalingam and Whyatt, 1993).
-    /// </summary>
-    private void AddCohort(int i, Vec value, double seconds)
-    {
-        Vec leastError = double.MaxValue;
-        var mergedRow = Vec.Zero;
-        for (var row = 1; row < Cohorts; row++)
-        {
-            var error = Vec.Abs(
-                CohortValue[row, i] * CohortSeconds[row - 1, i] - CohortValue[row - 1, i] * CohortSeconds[row, i]);
-            mergedRow = Vec.Select(error <= leastError, row, mergedRow);
-            leastError = Vec.Min(error, leastError);
-        }
-
-        for (var row = Cohorts - 1; row > 0; row--)
-        {
-            var stays = mergedRow <= row;
-            var receives = mergedRow >= row;
-            CohortValue[row, i] = Vec.Where(stays, CohortValue[row, i]) + Vec.Where(receives, CohortValue[row - 1, i]);
-            CohortSeconds[row, i] =
-                Vec.Where(stays, CohortSeconds[row, i]) + Vec.Where(receives, CohortSeconds[row - 1, i]);
-        }
-
-        CohortValue[0, i] = value;
-        CohortSeconds[0, i] = seconds;
     }
 
     /// <summary>Keeps the newest requests that add up to the queue, and returns the age of the oldest.</summary>

@@ -1,6 +1,7 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
@@ -83,6 +84,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     public Valuation Valuation { get; } = new();
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
+
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
 
     /// <summary>Price at which the protocol values collateral.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
@@ -549,6 +553,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         }
 
         Liquidators.EndTick(tick, i);
+        OperatingStatus.IsOperating[i] = IsOpen(i);
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;

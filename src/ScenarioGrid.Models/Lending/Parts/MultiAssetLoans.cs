@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
@@ -87,6 +88,9 @@ internal sealed class MultiAssetLoans : LoanMarket
     public KeeperBidding KeeperBidding { get; }
 
     public PriceFactors PriceFactors { get; }
+
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
 
     public AssetCaps AssetCaps { get; }
 
@@ -390,6 +394,7 @@ internal sealed class MultiAssetLoans : LoanMarket
     {
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
+        OperatingStatus.IsOperating[i] = IsUp(i) & PriceFactors.PriceAccepted[i];
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
 
         // In the last tick, the loss rates already include the loss on the inventory.

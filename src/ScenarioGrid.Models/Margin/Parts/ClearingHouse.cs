@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Parts.Credit;
+using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
@@ -43,6 +44,9 @@ public sealed class ClearingHouse : Part
     public MarginCalls MarginCalls { get; }
 
     public Liquidations Liquidations { get; }
+
+    /// <summary>Availability to users.</summary>
+    public OperatingStatus OperatingStatus { get; } = new();
 
     /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
@@ -169,9 +173,11 @@ public sealed class ClearingHouse : Part
 
     private void CheckPrices(in Tick tick, int i)
     {
+        OperatingStatus.IsOperating[i] = Keepers.IsOpen(i);
         foreach (var market in _markets)
         {
             market.PriceCheck.Update(tick, i);
+            OperatingStatus.IsOperating[i] &= market.PriceCheck.IsAccepted(i);
         }
 
         Accounts.ReadPrices(i);

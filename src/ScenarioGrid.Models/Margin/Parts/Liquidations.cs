@@ -35,11 +35,11 @@ public sealed class Liquidations(
     /// <summary>True for each side of each factor in which the present pass has a leg to liquidate.</summary>
     private readonly bool[] _hasWork = new bool[2 * accounts.Markets.Length];
 
-    /// <summary>The liquidatable legs of the side that is being closed, with the tokens to order and to deleverage.
-    /// </summary>
+    /// <summary>The liquidatable legs of the side that is being closed, with the tokens of each outcome.</summary>
     private readonly int[] _closing = new int[accounts.Rows.Length];
     private readonly Vec[] _orderSizes = new Vec[accounts.Rows.Length];
     private readonly Vec[] _adlSizes = new Vec[accounts.Rows.Length];
+    private readonly Vec[] _strandedSizes = new Vec[accounts.Rows.Length];
 
     /// <summary>True for each row that has an order which is not settled.</summary>
     public FlagLane HasOrders { get; } = FlagLane.State(false, accounts.Rows.Length);
@@ -308,10 +308,11 @@ public sealed class Liquidations(
         {
             if (_rows[accounts.Legs[leg].Row].IsLiquidatable.Any)
             {
-                var (ordered, deleveraged) = CloseLeg(leg, ladder, orders, ref pass, i);
+                var (ordered, deleveraged, stranded) = CloseLeg(leg, ladder, orders, ref pass, i);
                 _closing[count] = leg;
                 _orderSizes[count] = ordered;
                 _adlSizes[count] = deleveraged;
+                _strandedSizes[count] = stranded;
                 orders += ordered;
                 count++;
             }
@@ -327,14 +328,15 @@ public sealed class Liquidations(
         }
 
         losses.Deleverage(factor, isLong, _closing.AsSpan(0, count), _adlSizes, i);
+        losses.CloseAtMark(factor, isLong, _closing.AsSpan(0, count), _strandedSizes, i);
     }
 
     /// <summary>
     /// Offers a leg to the venue, and the backstop vault what the venue cannot absorb. It leaves to auto-deleveraging
-    /// the part whose loss the funds cannot pay, or that is bankrupt and too large for the vault.
+    /// the part whose loss the funds cannot pay. The rest of a bankrupt leg that the vault cannot take is stranded.
     /// </summary>
-    /// <returns>The tokens to order and to deleverage.</returns>
-    private (Vec Ordered, Vec Deleveraged) CloseLeg(
+    /// <returns>The tokens to order, to deleverage, and to close at the funds' expense.</returns>
+    private (Vec Ordered, Vec Deleveraged, Vec Stranded) CloseLeg(
         int leg, in LiquidityLadder ladder, Vec earlierOrders, ref Pass pass, int i)
     {
         var (factor, isLong, _) = accounts.Legs[leg];
@@ -366,6 +368,7 @@ public sealed class Liquidations(
         var ordered = Vec.Where(isLiquidatable, Vec.Max(Vec.Min(wanted, capacity), 0));
         var late = Vec.Where(isLiquidatable, Vec.Max(held - waiting - ordered - deleveraged, 0));
         var isUnabsorbed = isLiquidatable & state.CanAct & (needed - ordered - deleveraged > NegligibleShare * held);
+        Vec stranded = 0;
         if (backstop.TakesPositions && isUnabsorbed.Any)
         {
             // The money set aside for tokens that were not ordered can pay for their takeover.
@@ -373,16 +376,15 @@ public sealed class Liquidations(
             var budget = pass.FreeFunds + Vec.Max(setAside, 0);
             late -= backstop.TakeOver(leg, Vec.Where(isUnabsorbed, late), ref budget, i);
             pass.FreeFunds = Vec.Min(pass.FreeFunds, budget);
-            var stranded = Vec.Where(isUnabsorbed & (equity < 0), late);
-            deleveraged += stranded;
+            stranded = Vec.Where(isUnabsorbed & (equity < 0), late);
             late -= stranded;
         }
 
-        accounts.RecordOrder(leg, ordered + deleveraged > 0, i);
-        pass.Closed += ordered + deleveraged;
+        accounts.RecordOrder(leg, ordered + deleveraged + stranded > 0, i);
+        pass.Closed += ordered + deleveraged + stranded;
         pass.Late += late * accounts.MarketPrices.Gross[factor];
         pass.AwaitsVenue |= canTrade & (late > 0);
-        return (ordered, deleveraged);
+        return (ordered, deleveraged, stranded);
     }
 
     /// <summary>Records an order, and the effect that its fill will have on the row's equity and the fund.</summary>

@@ -169,6 +169,52 @@ public sealed class LossAllocation(Accounts accounts) : Part
         }
     }
 
+    /// <summary>
+    /// Closes bankrupt legs against the other side at the mark price, and pays their deficit from the funds. The
+    /// arguments are those of <see cref="Deleverage"/>.
+    /// </summary>
+    internal void CloseAtMark(int factor, bool isLong, ReadOnlySpan<int> legs, ReadOnlySpan<Vec> sizes, int i)
+    {
+        Vec amount = 0;
+        foreach (var size in sizes[..legs.Length])
+        {
+            amount += size;
+        }
+
+        if ((amount > 0).None)
+        {
+            return;
+        }
+
+        var matchedShare = CloseProfitablePositions(factor, !isLong, amount, accounts.MarkPrices.Net[factor], i);
+        Vec totalDeficit = 0;
+        for (var k = 0; k < legs.Length; k++)
+        {
+            if ((sizes[k] > 0).None)
+            {
+                continue;
+            }
+
+            var row = accounts.Legs[legs[k]].Row;
+            var share = accounts.ShareOf(legs[k], sizes[k], i) * matchedShare;
+            var markEquity = share * accounts.GetLegEquity(legs[k], accounts.MarkPrices, i);
+            var marketEquity = share * accounts.GetLegEquity(legs[k], accounts.MarketPrices, i);
+            var closedValue = sizes[k] * matchedShare * accounts.MarketPrices.Gross[factor];
+            accounts.ForcedClosures.Record(closedValue, marketEquity, accounts.OrderIsFalseLiquidation[legs[k], i], i);
+            accounts.Remove(legs[k], share, i);
+            accounts.CohortBalance[row, i] += Vec.Max(markEquity, 0);
+
+            // The other side still loses if the mark price is worse for it than the market price.
+            var deficit = Vec.Max(-markEquity, 0);
+            var mispricing = Vec.Max(markEquity - marketEquity, 0);
+            accounts.Attribute(row, deficit + mispricing, isRealised: true, i);
+            RecordDeleveraging(closedValue, mispricing, i);
+            totalDeficit += deficit;
+        }
+
+        Allocate(totalDeficit, accounts.MarkPrices, i);
+    }
+
     /// <summary>Adds the market value of deleveraged positions and their negative equity to the measures.</summary>
     internal void RecordDeleveraging(Vec value, Vec loss, int i)
     {

@@ -154,6 +154,9 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// <summary>Time until a block of the parent chain is final.</summary>
     public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay");
 
+    /// <summary>Time for which a batch waits in the queue of the parent chain, whatever it bids.</summary>
+    public Lane<Second> ChainQueueTime { get; } = Lane.Input<Second>("chain.queueTime", fallback: 0);
+
     /// <summary>Blob gas fee on the data layer, or 0 without a data layer.</summary>
     public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", fallback: 0);
 
@@ -247,8 +250,11 @@ public sealed class Sequencer(SequencerParameters p) : Part
         return chainUp;
     }
 
-    /// <summary>Returns the time that a withdrawal has lost to an outage, until its user can force it in.</summary>
-    public Vec OutageWait(int i) => Vec.Min(DownFor[i], Vec.Min(Buffer[i], p.ForcedDelay));
+    /// <summary>
+    /// Returns the time that a withdrawal loses to an outage, until its user can force it in, and to the queue of the
+    /// parent chain.
+    /// </summary>
+    public Vec GetPostingWait(int i) => Vec.Min(DownFor[i], Vec.Min(Buffer[i], p.ForcedDelay)) + ChainQueueTime[i];
 
     /// <summary>
     /// Returns the time to finality on the parent chain plus a pause. A halt of that chain is part of both, and counts
@@ -358,6 +364,6 @@ public sealed class Sequencer(SequencerParameters p) : Part
         Posted[i] = Vec.Where(posts, bytes * (1 / p.TransactionBytes));
         Bytes[i] = Vec.Select(posts, bytesAfter, Bytes[i]);
         BatchAge[i] = Vec.Select(posts, Vec.Where(bytesAfter > 0, timeAfter), age);
-        UnpostedAge[i] = Vec.Select(posts, firstPostAge, age);
+        UnpostedAge[i] = Vec.Select(posts, firstPostAge, age) + ChainQueueTime[i];
     }
 }

@@ -148,7 +148,10 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// </summary>
     [Bounds(0)] public Lane<Usd> FastExitFee { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Value stolen so far.</summary>
+    /// <summary>
+    /// Value stolen so far. The same measure of a council or of the parent chain's validators includes their thefts
+    /// from the rollup, so do not add them.
+    /// </summary>
     [Cumulative]
     [BorneBy("the rollup's users", "expectedLoss", "fraudAccepted", "linked.stolen", "linked.victimLoss",
         "linked.unpaid")]
@@ -158,8 +161,11 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <summary>Share of each user's balance that has been stolen.</summary>
     [HasExposure] [Bounds(0, 1)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>();
 
+    /// <summary>Share of each balance that is left or that an insurer has repaid. It backs any bridged token.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1);
+
     /// <summary>
-    /// True once a fraudulent state root, a bug or a hostile upgrade has taken funds.
+    /// True once a fraudulent state root, a bug, a hostile upgrade or a theft on the parent chain has taken funds.
     /// </summary>
     [DisplayName("an accepted fraud", IsEvent = true)]
     public FlagLane FraudAccepted { get; } = FlagLane.Output(false, Aggregation.Final);
@@ -258,6 +264,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     public void Publish(in Tick tick, int i, Vec requested, Vec wait, Vec rootInterval)
     {
         InsuranceCover.Claim(i, Stolen[i]);
+        KnownBacking[i] = 1 - Vec.Where(Stolen[i] > 0, Haircut[i] * (InsuranceCover.Shortfall[i] / Stolen[i]));
         var backlogTime = Backlog[i] * (1 / p.ExitCapacity);
         WithdrawalDelay[i] = wait + backlogTime;
         FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);

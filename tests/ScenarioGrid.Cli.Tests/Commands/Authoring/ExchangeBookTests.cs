@@ -100,6 +100,21 @@ public sealed class ExchangeBookTests : IDisposable
     public async Task A_pool_fails_when_its_positions_fill_a_tenfold_cap() =>
         (await RunAsync(GetCase("pool-cap"))).Expect(ExitCode.LimitViolated);
 
+    /// <summary>Bad debt is about 160k USD. It would be 1.8M if those positions stayed open.</summary>
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task Bankrupt_positions_that_a_full_vault_cannot_take_are_closed()
+    {
+        string[] files = ["--positions", GetCase("small/positions.csv"), "--assets", GetCase("small/markets.csv")];
+        string[] change = ["--change", "MEME.openInterestCap=20M", "--depth", "MEME=100k"];
+        (await ConsoleRun.RunAsync(["init", "perps", .. files, .. change, "--dir", _folder.Path])).Expect(ExitCode.Ok);
+
+        var run = await RunAsync(
+            _folder.Path, "--set", "draft=false", "--paths", "80", "--set", "limits=[perps.badDebt.p95 < 600k USD]");
+
+        Assert.Contains(run.Exit, (int[])[ExitCode.Ok, ExitCode.Undecided]);
+    }
+
     [Theory]
     [Trait("Length", "Long")]
     [InlineData("--change MEME.openInterestCap=900k", ExitCode.Ok)]

@@ -73,13 +73,15 @@ public class BackstopVaultTests
     }
 
     [Fact]
-    public void A_bankrupt_position_for_which_the_vault_has_no_room_is_deleveraged()
+    public void A_bankrupt_position_for_which_the_vault_has_no_room_is_paid_for_and_closed()
     {
         var rig = new MarginRig(WithVault(5e6) with { InitialInsuranceFund = new(0) }, depth: NoDepth).Step(89);
 
         var takenOver = 89 * 5 * 5e6 / (89 + 5);
         Assert.Equal(takenOver, rig.Totals[rig.ClearingHouse.Backstop.Takeovers], 1.0);
         Assert.Equal(89e6 - takenOver, rig.Totals[rig.ClearingHouse.LossAllocation.AdlNotional], 1.0);
+        Assert.Equal(0, rig.ClearingHouse.LossAllocation.AdlLoss.Span[0]);
+        Assert.Equal(1e6, rig.ClearingHouse.Backstop.Loss.Span[0], 1.0);
     }
 
     [Fact]
