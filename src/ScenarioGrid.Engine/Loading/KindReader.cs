@@ -135,7 +135,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
 
             if (missing.Count > 0 && _explained.Add(map))
             {
-                var needs = missing.Select(slot => $"{slot.Name}: {kind.DescribeSlot(slot.Name)}".TrimEnd(':', ' '));
+                var needs = missing.Select(slot => $"{slot.Name}: {DescribeRole(kind, slot)}".TrimEnd(':', ' '));
                 advice += $"; {kind.NameWithArticle} needs {string.Join(" It also needs ", needs)}";
             }
 
@@ -144,13 +144,22 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         }
     }
 
+    /// <summary>Returns the first sentence of a slot's description, which names the role of its instance.</summary>
+    private static string DescribeRole(ComponentKind kind, SlotInfo slot)
+    {
+        var description = kind.DescribeSlot(slot.Name);
+        var end = description.IndexOf(". ", StringComparison.Ordinal);
+        return end < 0 ? description : description[..(end + 1)];
+    }
+
     private void CheckDefaultFromData(SpecMap map, ParameterInfo parameter)
     {
         var value = parameter.Default;
         if ((value < parameter.Low || value > parameter.High) && !(parameter.AllowsNone && value is Quantity.None))
         {
-            string Format(double number) => QuantityFormat.Text(number, parameter.Unit);
-            keys.Problems.Add(map, "RANGE", $"the input files give {parameter.Name} the value {Format(value)}, but it "
+            string Format(double bound) => QuantityFormat.Bound(parameter, bound);
+            var given = QuantityFormat.Text(value, parameter.Unit);
+            keys.Problems.Add(map, "RANGE", $"the input files give {parameter.Name} the value {given}, but it "
                 + $"must be between {Format(parameter.Low)} and {Format(parameter.High)}; correct the files, or set "
                 + parameter.Name);
         }

@@ -11,6 +11,9 @@ namespace ScenarioGrid.Engine.Loading;
 internal sealed class WiringChecks(
     DiagnosticBag problems, IReadOnlyDictionary<string, SpecMap> locations, ComponentCatalog catalog)
 {
+    private static readonly string[] PriceSourceSlots =
+        [WellKnownNames.Slots.Venue, WellKnownNames.Slots.Venues, "sources"];
+
     /// <summary>Checks every slot of every instance.</summary>
     /// <param name="instances">Instances that were read.</param>
     /// <param name="unbound">Names of instances that failed to bind. References to them are not reported.</param>
@@ -178,8 +181,10 @@ internal sealed class WiringChecks(
     private void CheckSameInstance(IReadOnlyList<InstanceSpec> instances)
     {
         var byName = instances.ToDictionary(i => i.Name, StringComparer.Ordinal);
-        IEnumerable<string> Step(IEnumerable<string> names, string slot) =>
-            names.SelectMany(name => SlotNames.Follow(byName[name], slot, byName.GetValueOrDefault));
+        IEnumerable<string> Step(IEnumerable<string> names, string slot) => names.SelectMany(name =>
+            slot == WellKnownNames.Slots.Market
+                ? FindMarket(name, byName)
+                : SlotNames.Follow(byName[name], slot, byName.GetValueOrDefault));
         IEnumerable<string> Follow(IEnumerable<string> start, string[] slots) => slots.Aggregate(start, Step);
 
         foreach (var instance in instances)
@@ -203,6 +208,25 @@ internal sealed class WiringChecks(
                     + "they must be the same");
             }
         }
+    }
+
+    /// <summary>Returns the market of the token that an instance prices or trades, if it has one.</summary>
+    private static IReadOnlyList<string> FindMarket(string name, Dictionary<string, InstanceSpec> byName)
+    {
+        var visited = new HashSet<string>(StringComparer.Ordinal);
+        for (var at = name; at is not null && visited.Add(at);)
+        {
+            var instance = byName[at];
+            var markets = SlotNames.Follow(instance, WellKnownNames.Slots.Market, byName.GetValueOrDefault);
+            if (markets.Count > 0 || instance.Kind.Family == Family.Markets)
+            {
+                return markets.Count > 0 ? markets : [at];
+            }
+
+            at = PriceSourceSlots.SelectMany(slot => instance.Slots.GetValueOrDefault(slot, [])).FirstOrDefault();
+        }
+
+        return [];
     }
 
     /// <summary>
@@ -230,7 +254,9 @@ internal sealed class WiringChecks(
     /// <summary>Reports cycles of pushes, in which orders would circulate without ever being executed.</summary>
     private HashSet<string> CheckPushCycles(IReadOnlyList<InstanceSpec> instances)
     {
+        // A market receives reports of trades, and no orders.
         static IEnumerable<string> GetPushTargets(InstanceSpec instance) => instance.Kind.Slots
+            .Where(s => s.Name != WellKnownNames.Slots.Market)
             .Where(s => s.Ports.Any(p => p.Kind == LaneKind.Push && p.Route!.Slots.Count == 1))
             .SelectMany(s => instance.Slots.GetValueOrDefault(s.Name) ?? []);
         var pushes = instances.ToDictionary(i => i.Name, i => GetPushTargets(i).ToArray(), StringComparer.Ordinal);

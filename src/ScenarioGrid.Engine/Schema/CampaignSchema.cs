@@ -336,8 +336,8 @@ public sealed partial class CampaignSchema
             return new() { ["type"] = "boolean", ["description"] = description, ["default"] = parameter.Default != 0 };
         }
 
-        var low = QuantityFormat.Text(parameter.Low, parameter.Unit);
-        var high = QuantityFormat.Text(parameter.High, parameter.Unit);
+        var low = QuantityFormat.Bound(parameter, parameter.Low);
+        var high = QuantityFormat.Bound(parameter, parameter.High);
         var orNone = parameter.AllowsNone ? ", or none" : "";
         var defaultText = parameter.IsDefaultFromData
             ? "from the input files"

@@ -8,7 +8,10 @@ public sealed class SlotAttribute(string name, string meaning) : Attribute
     /// <summary>Name of the slot in campaign files.</summary>
     public string Name { get; } = name;
 
-    /// <summary>The role of the instance in the slot, and the effect of omitting it, in full sentences.</summary>
+    /// <summary>
+    /// The description, in full sentences. The first names the role of the instance in the slot. The others state what
+    /// passes through the slot, such as a halt or a depeg, what does not, and the effect of omitting it.
+    /// </summary>
     public string Meaning { get; } = meaning;
 
     /// <summary>

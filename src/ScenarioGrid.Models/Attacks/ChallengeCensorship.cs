@@ -56,7 +56,11 @@ namespace ScenarioGrid.Models.Attacks;
 ///      claim: 1B USD}
 /// </code></example>
 [Component("challenge-censorship", Family.Attacks)]
-[Slot("target", "Protocol whose challenges are censored while a false claim is open.")]
+[Slot(
+    "target",
+    "Protocol whose challenges are censored while a false claim is open. A claim that succeeds is a theft from the "
+    + "target, whose council can still stop it if it is a rollup. The attack changes neither the fees nor the other "
+    + "transactions of its chain.")]
 [MainParameters(
     "budget", "claim", "defenderBudget", "resourceRatio", "honestIncluders", "paymentPerBlock", "rational", "maxLoss",
     "repeat")]

@@ -42,7 +42,10 @@ namespace ScenarioGrid.Models.Attacks;
 ///   - {at: 1h, attack: double-spend, target: deposits, budget: 15M USD}
 /// </code></example>
 [Component("double-spend", Family.Attacks)]
-[Slot("target", "Recipient of the deposit that the attacker reverses.")]
+[Slot(
+    "target",
+    "Recipient of the deposit that the attacker reverses. Its confirmations and deposit limit bound the attack. A "
+    + "success reorganises its chain, and the attack waits while that chain is halted.")]
 [MainParameters("budget", "rent", "retainedShare", "otherDeposits", "rational", "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class DoubleSpend(DoubleSpend.Parameters p) : Attack

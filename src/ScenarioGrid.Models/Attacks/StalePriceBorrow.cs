@@ -48,10 +48,20 @@ namespace ScenarioGrid.Models.Attacks;
 ///      budget: 1M USD}
 /// </code></example>
 [Component("stale-price-borrow", Family.Attacks)]
+[SameInstance("lending/router/market", "venue/market")]
 [RequiresAnySlot("lending")]
-[Slot("chain", "Chain on which the attacker pays for gas.")]
-[Slot("lending", "Lender from which the attacker borrows against overvalued collateral.")]
-[Slot("venue", "Venue or router at which the attacker buys the collateral.")]
+[Slot(
+    "chain",
+    "Chain on which the attacker pays for gas. Only the gas price passes. A halt stops the attack only if the "
+    + "venue or the lender names the chain too.")]
+[Slot(
+    "lending",
+    "Lender from which the attacker borrows against overvalued collateral. Its oracle, cash and caps bound the "
+    + "loan, and it bears the bad debt. It lends nothing while it is paused, frozen or halted, or rejects its price.")]
+[Slot(
+    "venue",
+    "Venue or router at which the attacker buys the collateral. It must trade the lender's collateral. The "
+    + "attacker pays its fee and price impact, and buys nothing while it is closed.")]
 [MainParameters("budget", "margin", "buyImpact", "speed", "for", "rational", "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]
 public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack

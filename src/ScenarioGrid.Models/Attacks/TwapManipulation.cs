@@ -100,15 +100,30 @@ namespace ScenarioGrid.Models.Attacks;
 ///      budget: 50M USD}
 /// </code></example>
 [Component("twap-manipulation", Family.Attacks)]
-[Slot("chain", "Chain on which the attacker pays for gas.")]
-[Slot("lending", "Lender from which the attacker borrows against overvalued collateral.")]
-[Slot("perpetuals", "Exchange at which the attacker holds a position that gains from the false price.")]
-[Slot("target", "Oracle that the attacker manipulates by trading at the venue that it reads.")]
+[Slot(
+    "chain",
+    "Chain on which the attacker pays for gas. Only the gas price passes. A halt stops the attack only if the "
+    + "venue or the lender names the chain too.")]
+[Slot(
+    "lending",
+    "Lender from which the attacker borrows against overvalued collateral. Its own oracle, cash and caps bound the "
+    + "loan, and it bears the bad debt. It lends nothing while it is paused, frozen or halted, or rejects its price. "
+    + "The attacker does not foresee a pause.")]
+[Slot(
+    "perpetuals",
+    "Exchange at which the attacker holds a position that gains from the false price. It pays at the price of its "
+    + "own oracle, up to its pool. No position opens while its trading is stopped, and one that is then due earns "
+    + "nothing. The attacker plans as if that oracle were the target.")]
+[Slot(
+    "target",
+    "Oracle that the attacker manipulates by trading at the venue that it reads. Its averaging and limits set the "
+    + "cost, and all its readers see the false price. The attacker cannot trade while that venue is closed.")]
 [MainParameters(
     "budget", "regime", "proposerShare", "holdTime", "sizing", "targetMultiple", "collateral", "financing", "rational",
     "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital", "securityMargin")]
 [PledgesManipulatedAsset]
+[SameInstance("target/market", "perpetuals/oracle/market")]
 public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IModelReader
 {
     /// <summary>Upper limit on the security margin, also reported when there is nothing to gain.</summary>
@@ -264,9 +279,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     public Lane<Number> ImpactAtEntry { get; } = Lane.State<Number>();
 
     /// <summary>
-    /// Value of the position that can be opened at the oracle price, or 0 without a perpetuals exchange.
+    /// Value of the position that can be opened at the oracle price. It is 0 without a perpetuals exchange, and while
+    /// its trading is stopped.
     /// </summary>
     public Lane<Usd> PositionRoom { get; } = Lane.Input<Usd>("perpetuals.openInterestLimit", fallback: 0);
+
+    /// <summary>Price at which the perpetuals exchange closes the position.</summary>
+    public Lane<UsdPerToken> PositionPrice { get; } = Lane.Input<UsdPerToken>("perpetuals/oracle.price", fallback: 0);
 
     /// <summary>Fee for opening the perpetual position, and again for closing it.</summary>
     public Lane<Fraction> PositionFee { get; } = Lane.Input<Fraction>("perpetuals.fee", fallback: 0);
@@ -863,11 +882,13 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
 
         // The position was opened before the push moved the fair price. Other moves of that price count as hedged.
         var entry = price * LaneMath.Exp(Vec.Clamp(ImpactAtEntry[i] - MarketImpact[i], -MaxLogMove, MaxLogMove));
-        var shift = p.TargetMultiple > 1 ? OraclePrice[i] - entry : entry - OraclePrice[i];
-        var claim = Position[i] * Vec.Max(shift - 2 * PositionFee[i] * price, 0);
-        PositionGain[i] = Vec.Where(isDue, Vec.Min(claim, PositionPool[i]));
+        var direction = p.TargetMultiple > 1 ? 1 : -1;
+        var claim = Position[i] * Vec.Max(direction * (PositionPrice[i] - entry) - 2 * PositionFee[i] * price, 0);
+        var canClose = PositionRoom[i] > 0;
+        PositionGain[i] = Vec.Where(isDue & canClose, Vec.Min(claim, PositionPool[i]));
         RoundPositionGain[i] = Vec.Select(isDue, PositionGain[i], RoundPositionGain[i]);
         var settlesExposure = isDue & (ManipulationRounds.Rounds[i] <= 1);
+        var shift = direction * (OraclePrice[i] - entry);
         var settled = PositionGain[i] + Vec.Where(settlesExposure, p.Exposure * Vec.Max(shift, 0));
         SpotManipulation.Earn(i, settled);
         Gain[i] += settled;

@@ -57,8 +57,15 @@ public enum StakeSource
 /// </code></example>
 [Component("validator-bribery", Family.Attacks)]
 [SameInstance("target/market", "venue/market")]
-[Slot("target", "Validators that the attacker corrupts.")]
-[Slot("venue", "Venue or router at which the attacker buys stake.")]
+[Slot(
+    "target",
+    "Validators that the attacker corrupts. Their stake and slashing set the cost, and the value that they secure "
+    + "is the prize. The theft is recorded by the target.")]
+[Slot(
+    "venue",
+    "Venue or router at which the attacker buys stake. It must trade the staked token. The attacker pays its fee "
+    + "and price impact, and waits while it is closed. Without it, stake is bought gradually in the market. Bribes "
+    + "do not use it.")]
 [MainParameters(
     "budget", "source", "margin", "ownStake", "retainedShare", "fall", "dailyVolume", "maxWait", "rational", "maxLoss")]
 [MainMeasures("success", "profit", "victimLoss", "capital")]

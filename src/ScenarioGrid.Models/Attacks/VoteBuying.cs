@@ -57,9 +57,20 @@ public enum VoteSource
 ///      venue: token-pool, budget: 50M USD, source: bought}
 /// </code></example>
 [Component("vote-buying", Family.Attacks)]
-[Slot("governance", "Governance to which the attacker submits a malicious proposal.")]
-[Slot("market", "Market of the voting token.")]
-[Slot("venue", "Venue or router at which the attacker trades the voting token.")]
+[SameInstance("market", "venue/market")]
+[Slot(
+    "governance",
+    "Governance to which the attacker submits a malicious proposal. Its quorum, delays and veto decide the "
+    + "outcome, and its treasury is the prize. A capture takes nothing from the protocols that it guards.")]
+[Slot(
+    "market",
+    "Market of the voting token. Its volume and volatility set the cost of gradual purchases. These raise its "
+    + "price, and the proposal lowers it by fall.")]
+[Slot(
+    "venue",
+    "Venue or router at which the attacker trades the voting token. It must trade the token of market. The "
+    + "attacker pays its fee and price impact, and waits while it is closed. Borrowed and bribed votes use only its "
+    + "price.")]
 [MainParameters(
     "budget", "source", "bribe", "loanFee", "dailyVolume", "volumeShare", "fall", "retainedShare", "maxWait",
     "rational")]

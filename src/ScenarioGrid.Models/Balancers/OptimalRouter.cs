@@ -69,10 +69,20 @@ namespace ScenarioGrid.Models.Balancers;
 ///     slippageLimit: 5 %}
 /// </code></example>
 [Component("optimal-router", Family.Balancers)]
+[SameInstance("market", "venues/market")]
 [MaxCount("venues", VenueQuotes.MaxVenues)]
-[Slot("chain", "Chain whose gas price steers the split of an order. Trades stop while it is halted.")]
-[Slot("market", "Market of the token that is traded, against which the venues' prices are measured.")]
-[Slot("venues", "Venues among which orders are split.")]
+[Slot(
+    "chain",
+    "Chain whose gas price steers the split of an order. Trades stop while it is halted, and orders wait in the "
+    + "backlog. Gas is not deducted from the proceeds, and congestion passes only through the chains of the venues.")]
+[Slot(
+    "market",
+    "Market of the token that is traded, against which the venues' prices are measured. It must be the market of "
+    + "all venues, which is also the default.")]
+[Slot(
+    "venues",
+    "Venues among which orders are split. They must trade the same token. Their fees, depth and pauses pass, and "
+    + "the router closes when all are closed. Tokens reach a venue on another chain at once, without a bridge.")]
 [MainParameters(
     "policy", "slippageLimit", "quoteInterval", "capacityPerBlock", "legGas", "retryPerBlock", "userSlippageLimit",
     "userPatience")]

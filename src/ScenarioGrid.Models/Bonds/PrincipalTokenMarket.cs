@@ -42,7 +42,10 @@ namespace ScenarioGrid.Models.Bonds;
 /// </code></example>
 [Component("principal-token-market", Family.Markets)]
 [Protocol("Pendle", Scope = "Generic model of the price of a principal token.")]
-[Slot("underlying", "Market of the asset that is paid at maturity. Without it, that is the dollar.")]
+[Slot(
+    "underlying",
+    "Market of the asset that is paid at maturity. Its price moves pass in proportion, including a depeg. Its "
+    + "redemption queue does not. Without it, the asset is the dollar.")]
 [MainParameters(
     "maturity", "yield", "yieldVolatility", "yieldReversion", "jumpIntensity", "jumpMean", "jumpDeviation",
     "slashIntensity", "slashShare", "spot")]

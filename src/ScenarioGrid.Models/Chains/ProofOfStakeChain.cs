@@ -82,8 +82,14 @@ public enum BidRule
 [Component("proof-of-stake-chain", Family.Chains)]
 [Protocol("Ethereum", Scope = "Models its slots, EIP-1559 fees, blobs and finality.")]
 [HasOneNativePrice]
-[Slot("market", "Market of the gas token, in place of nativePrice. Its turbulence raises the demand for blocks.")]
-[Slot("stake", "Validators whose participation determines whether the chain finalises.")]
+[Slot(
+    "market",
+    "Market of the gas token, in place of nativePrice. It sets the dollar cost of gas, and its turbulence raises "
+    + "the demand for blocks. A fall in its price does not stop the chain.")]
+[Slot(
+    "stake",
+    "Validators whose participation determines whether the chain finalises. Absent validators also miss blocks, "
+    + "and leak stake while finality stalls. A theft by the validators neither halts nor reorganises the chain.")]
 [MainParameters(
     "slot", "gasLimit", "referenceBaseFee", "tipMedian", "volatilityCoupling", "demandDeviation", "elasticity",
     "feeDenominator", "participation", "finalityEpochs")]

@@ -45,7 +45,11 @@ namespace ScenarioGrid.Models.Chains;
 /// </code></example>
 [Component("proof-of-work-chain", Family.Chains)]
 [Protocol("Bitcoin", Scope = "Generic model of mining, fees and reorganisations.")]
-[Slot("market", "Market of the token in which miners are paid. Without it, the token is worth nativePrice.")]
+[Slot(
+    "market",
+    "Market of the token in which miners are paid. Its price sets the dollar cost of fees and, through the reward, "
+    + "the hash power. Its turbulence does not raise the demand for blocks. Without it, the token is worth "
+    + "nativePrice.")]
 [HasOneNativePrice]
 [MainParameters(
     "blockTime", "subsidy", "rentableHash", "maxReorgProbability", "blockSize", "referenceFee", "networkDelay",

@@ -51,7 +51,10 @@ namespace ScenarioGrid.Models.Chains;
 /// </code></example>
 [Component("sharded-chain", Family.Chains)]
 [HasOneNativePrice]
-[Slot("market", "Market of the gas token, in place of nativePrice. Its turbulence raises the demand for blocks.")]
+[Slot(
+    "market",
+    "Market of the gas token, in place of nativePrice. It sets the dollar cost of gas, and its turbulence raises "
+    + "the demand for blocks. A fall in its price does not stop the chain.")]
 [MainParameters(
     "shards", "assignment", "load", "apps", "crossAppShare", "zipfExponent", "gasLimit", "slot", "threshold",
     "migrationDelay")]

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Models.Consistency.WiredAssets;
 
 namespace ScenarioGrid.Models.Consistency;
 
@@ -13,6 +14,14 @@ internal sealed class PledgesManipulatedAssetAttribute : ConsistencyRuleAttribut
             || lender.GetTargets("oracle").Contains(target))
         {
             yield break;
+        }
+
+        if (FindMarkets(instance, "target") is [var manipulated, ..]
+            && FindMarkets(lender, "router") is [var collateral, ..] && !ShareUnderlying(manipulated, collateral))
+        {
+            yield return (LenderSlot,
+                $"{target.Name} prices {manipulated.Name}, but {lender.Name} lends against {collateral.Name}; "
+                + $"name a lender of {manipulated.Name}, or remove '{LenderSlot}'");
         }
 
         var pricing = lender.Kind.Data.OfType<PositionBook>().FirstOrDefault()?.Pricing;

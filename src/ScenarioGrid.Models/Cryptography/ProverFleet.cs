@@ -42,7 +42,10 @@ namespace ScenarioGrid.Models.Cryptography;
 ///     batchInterval: 10m}
 /// </code></example>
 [Component("prover-fleet", Family.Cryptography)]
-[Slot("chain", "Chain on which the verification of proofs pays for gas.")]
+[Slot(
+    "chain",
+    "Chain on which the verification of proofs pays for gas. That gas adds to the chain's demand. A halt or "
+    + "congestion does not delay the provers, and reaches a rollup or a bridge only through its own chain.")]
 [DefiningMechanism("the proof system", "proofs")]
 [MainParameters(
     "proofs", "provers", "batchInterval", "secondProof", "proverSpeed", "proverCost", "parallelShare", "breakRate",

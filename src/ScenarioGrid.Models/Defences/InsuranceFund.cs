@@ -47,8 +47,15 @@ namespace ScenarioGrid.Models.Defences;
 [Component("insurance-fund", Family.Defences)]
 [RequiresAnySlot("covered")]
 [NeedsSlot("tokenShare", "market", "the fund's token would never fall")]
-[Slot("covered", "Lenders, exchanges, bridges or other protocols whose losses the fund pays.")]
-[Slot("market", "Market of the token in which the fund holds the tokenShare of its capital.")]
+[Slot(
+    "covered",
+    "Lenders, exchanges, bridges or other protocols whose losses the fund pays. It pays at once what their own "
+    + "reserves leave, even during a pause. A lender or an escrow adds the payment to its assets. Other kinds report "
+    + "their losses before it. It does not pay for delays.")]
+[Slot(
+    "market",
+    "Market of the token in which the fund holds the tokenShare of its capital. That share follows its price. "
+    + "Payments need no venue and have no price impact.")]
 [MainParameters(
     "capital", "limit", "tokenShare", "capitalCost", "ruinTarget", "claimRate", "meanClaim", "loading", "tokenCost")]
 [MainMeasures("paid", "unpaid", "isRuined", "requiredCapital")]

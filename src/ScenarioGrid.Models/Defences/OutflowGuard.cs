@@ -38,7 +38,11 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("outflow-guard", Family.Defences)]
 [RequiresAnySlot("targets", "freezes")]
-[Slot("watched", "Bridge whose outflow is monitored.")]
+[Slot(
+    "watched",
+    "Bridge or treasury whose outflow is monitored. Withdrawals and thefts count alike, except for the queue that "
+    + "a pause has left. If there are lenders to freeze, a known loss of backing also raises an alarm. The bridge is "
+    + "paused only if it is one of the targets.")]
 [DefiningMechanism("the pause after an alarm", "window", "hold")]
 [MainParameters("amount", "window", "reaction", "sampleInterval", "hold", "pauseCost", "regions")]
 [MainMeasures("pauses", "falsePauses", "guardCost")]

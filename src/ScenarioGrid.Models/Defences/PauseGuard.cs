@@ -35,8 +35,14 @@ namespace ScenarioGrid.Models.Defences;
 [RequiresAnySlot("targets", "freezes")]
 [NeedsSlot("fall", "market", "no fall would raise the alarm", OffValue = 1)]
 [NeedsSlot("deviation", "oracle", "no deviation would raise the alarm", OffValue = MaxDeviation)]
-[Slot("market", "Source of the price whose fall raises an alarm.")]
-[Slot("oracle", "Oracle whose deviation from the market raises an alarm.")]
+[Slot(
+    "market",
+    "Source of the price whose fall raises an alarm. A rise raises none. If this is an oracle, its lag delays the "
+    + "alarm, and its errors can cause one.")]
+[Slot(
+    "oracle",
+    "Oracle whose deviation from the market raises an alarm. A stale price raises one only once it deviates, and "
+    + "an oracle that reverts raises none.")]
 [DefiningMechanism("the pause after an alarm", "fall", "deviation", "hold")]
 [MainParameters("fall", "reaction", "deviation", "hold", "priceHalfLife", "pauseCost", "regions")]
 [MainMeasures("pauses", "isPaused", "guardCost")]

@@ -38,9 +38,19 @@ namespace ScenarioGrid.Models.Defences;
 /// </code></example>
 [Component("risk-steward", Family.Defences)]
 [RequiresAnySlot("lenders")]
-[Slot("governance", "Body that must approve each change. Without it, no vote is required.")]
-[Slot("lenders", "Lenders whose caps the steward adjusts.")]
-[Slot("venue", "Venue or router whose depth the caps follow.")]
+[Slot(
+    "governance",
+    "Body that must approve each change. Only its decision time passes, and a capture of the body changes no cap. "
+    + "Without it, no vote is required.")]
+[Slot(
+    "lenders",
+    "Lenders whose caps the steward adjusts. Their supply and borrow caps change by the same factor. A lower cap "
+    + "stops new loans and closes none, and a cap of none is unaffected.")]
+[Slot(
+    "venue",
+    "Venue or router whose depth the caps follow. The depth is in dollars and relative to the start, so a lower "
+    + "price also cuts the caps. A paused pool keeps its depth. The venue need not be the one at which the lenders "
+    + "sell.")]
 [MainParameters("maxStep", "minimumDelay", "minShare")]
 [MainMeasures("changes", "share")]
 public sealed class RiskSteward(RiskSteward.Parameters p) : Component

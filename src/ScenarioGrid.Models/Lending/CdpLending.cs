@@ -498,6 +498,9 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
             var context = Loans.BeginLiquidations(tick, i);
             var position = default(Position);
             var keepers = Loans.Liquidators;
+
+            // Keepers repay their flash loans by selling the collateral at once.
+            context.CanAct &= keepers.Sales.IsUp[i];
             var budget = new KeeperBudget
             {
                 Bids = keepers.GetExpectedBids(keepers.GetMaxSlices(tick, context.Rounds, i), i),

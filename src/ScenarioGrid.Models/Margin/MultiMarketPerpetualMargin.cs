@@ -13,8 +13,15 @@ namespace ScenarioGrid.Models.Margin;
 /// </para>
 /// <para>Source: dYdX v4 and Hyperliquid (cross margin). Liquidating all positions pro rata is assumed.</para>
 /// </remarks>
-[Slot(FactorPricing.OraclesKey, "Oracle of each price factor, by which the contracts value its markets.")]
-[Slot(FactorPricing.RoutersKey, "Venue or router of each price factor, at which liquidated positions are closed.")]
+[Slot(
+    FactorPricing.OraclesKey,
+    "Oracle of each price factor, by which the contracts value its markets. Its lag and errors decide "
+    + "liquidations, but losses are valued at the market price. Liquidations stop while it reverts or is older than "
+    + "maxPriceAge. Otherwise a paused oracle's last price is used.")]
+[Slot(
+    FactorPricing.RoutersKey,
+    "Venue or router of each price factor, at which liquidated positions are closed. Its fee and price impact add "
+    + "to the deficit. While it is closed, positions stay open unless a backstop vault takes them over.")]
 internal sealed class MultiMarketPerpetualMargin : Component, IPositionHolder, IDepthClaimant
 {
     public MultiMarketPerpetualMargin(PerpetualMargin.Parameters p)

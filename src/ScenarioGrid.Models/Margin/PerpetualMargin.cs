@@ -77,8 +77,15 @@ namespace ScenarioGrid.Models.Margin;
     Scope = "Generic model that combines mechanisms of both exchanges. Unlike at Hyperliquid, a full vault still "
         + "pays the deficits of other positions.")]
 [OracleMatchesVenue]
-[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
-[Slot("router", "Venue or router at which liquidated positions are closed.")]
+[Slot(
+    "oracle",
+    "Oracle by which the contracts value the underlying asset. Its lag and errors decide liquidations, but losses "
+    + "are valued at the market price. Liquidations stop while it reverts or is older than maxPriceAge. Otherwise a "
+    + "paused oracle's last price is used.")]
+[Slot(
+    "router",
+    "Venue or router at which liquidated positions are closed. Its fee and price impact add to the deficit. While "
+    + "it is closed, positions stay open unless a backstop vault takes them over.")]
 [DefiningMechanism("margin and funding", "initialMargin", "maintenanceFraction", "fundingCap")]
 [MainParameters(
     "openInterest", "initialMargin", "maintenanceFraction", "initialInsuranceFund", "initialBackstop",

@@ -60,9 +60,19 @@ namespace ScenarioGrid.Models.Margin;
 [Component("pool-perpetuals", Family.Margin)]
 [SameInstance("market", "oracle/market")]
 [Protocol("GMX v2", Scope = "Follows its liquidation condition. Price impact and funding are not modelled.")]
-[Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
-[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
-[Slot("market", "Market of the underlying asset. Without it, the market that the oracle tracks is used.")]
+[Slot(
+    "chain",
+    "Chain on which the contracts run, and whose halts they share. Nothing opens, closes or is liquidated during a "
+    + "halt. Its gas price and congestion do not pass.")]
+[Slot(
+    "oracle",
+    "Oracle by which the contracts value the underlying asset. Positions trade at its price, so the pool pays for "
+    + "its lag and errors. Trading stops while it reverts or is older than maxPriceAge. Otherwise a paused oracle's "
+    + "last price is used.")]
+[Slot(
+    "market",
+    "Market of the underlying asset. It values open positions and informs arbitrageurs, and trades do not move it. "
+    + "It must be the market that the oracle tracks, which is also the default.")]
 [DefiningMechanism("the fees that traders pay to the pool", "tradeFee", "borrowFee")]
 [MainParameters(
     "pool", "openInterestCap", "tradeFee", "leverage", "maintenanceMargin", "reserveFactor", "borrowFee", "volume",
@@ -274,7 +284,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
     [Inflow("usd")] public Lane<Usd> Earned { get; } = Lane.State<Usd>();
 
     /// <summary>
-    /// Maximum open interest per side. A single trader can hold this much after the others have closed.
+    /// Maximum open interest per side. A single trader can hold this much after the others have closed. It is 0 while
+    /// trading is stopped.
     /// </summary>
     [Bounds(0)] public Lane<Usd> OpenInterestLimit { get; } = Lane.Output<Usd>();
 
@@ -409,6 +420,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         RejectedShare[i] = Vec.Where(RequestedVolume[i] > 0, Vec.Min(rejected / RequestedVolume[i], 1));
         Settle(i, traderProfit, Arbitrage(tick, i, marketPrice, isOpen));
         Publish(tick, i, marketPrice);
+        OpenInterestLimit[i] = Vec.Where(isOpen, MaxOpenInterest(i));
         PreviousPrice[i] = marketPrice;
         PreviousGap[i] = marketPrice - price;
     }
@@ -473,7 +485,6 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var longs = TotalSize(i, Long) * price;
         var shorts = TotalSize(i, Short) * price;
         OpenInterest[i] = Vec.Max(longs, shorts);
-        OpenInterestLimit[i] = MaxOpenInterest(i);
         var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price)
             - PoolPositions.UnrealisedProfit(price, i);
         PeakUnpaid[i] = Vec.Max(PeakUnpaid[i], Unpaid[i] + Vec.Max(-equity, 0));

@@ -58,11 +58,28 @@ namespace ScenarioGrid.Models.Margin;
 [SameInstance("surface/market", "oracle/market"), SameInstance("surface/market", "router/market")]
 [Protocol("Derive", "Lyra", Scope = "Models its portfolio margin, auctions and socialised losses.")]
 [Protocol("Deribit", Scope = "Approximation. Liquidations are auctions, as at Derive.")]
-[Slot("surface", "Implied volatilities at which options are valued.")]
-[Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
-[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
-[Slot("pricer", "On-chain pricing, which adds its cost and its limited throughput to liquidations.")]
-[Slot("router", "Venue or router at which the underlying is traded.")]
+[Slot(
+    "surface",
+    "Implied volatilities at which options are valued. A paused surface keeps its last volatilities for margins "
+    + "and auctions. The final valuation uses the present ones.")]
+[Slot(
+    "chain",
+    "Chain on which the contracts run, and whose halts they share. Auctions and hedges stop during a halt. Its gas "
+    + "price and congestion pass only through a pricer on that chain.")]
+[Slot(
+    "oracle",
+    "Oracle by which the contracts value the underlying asset. Its lag and errors decide liquidations, but losses "
+    + "are valued at the market price. Liquidations stop while it reverts or is older than maxPriceAge. Otherwise a "
+    + "paused oracle's last price is used.")]
+[Slot(
+    "pricer",
+    "On-chain pricing, which adds its cost and its limited throughput to liquidations. They stop while it is "
+    + "paused, its chain or gateway is down, or an account exceeds its gas limit. Its limit on positions raises "
+    + "market makers' margin. Without it, liquidations need no gas.")]
+[Slot(
+    "router",
+    "Venue or router at which the underlying is traded. Market makers and liquidators pay its fee and price "
+    + "impact. Hedges and auctions stop while it is closed.")]
 [MainParameters(
     "marginModel", "openInterest", "priceRange", "volatilityShock", "initialInsuranceFund", "optionShare", "buffer",
     "auctionTime", "discount", "shortfall")]

@@ -38,9 +38,19 @@ namespace ScenarioGrid.Models.Markets;
 ///     tradeSize: 1000 USD}
 /// </code></example>
 [Component("order-flow", Family.Markets)]
-[Slot("chain", "Chain whose gas the orders use.")]
-[Slot("market", "Market of the token that users trade.")]
-[Slot("router", "Venue or router that receives the orders.")]
+[SameInstance("market", "router/market")]
+[Slot(
+    "chain",
+    "Chain whose gas the orders use. That gas adds to the chain's demand, but is not part of the traders' cost. A "
+    + "halt stops the orders only if the router or its venues name the chain too.")]
+[Slot(
+    "market",
+    "Market of the token that users trade. Its volatility raises the volume, and its drawdown the share of sales. "
+    + "It must be the router's market.")]
+[Slot(
+    "router",
+    "Router that receives the orders. Its fees and price impact are the traders' cost. Orders rank behind "
+    + "liquidations, and wait or are cancelled if they cannot be filled. Cancelled orders cost nothing.")]
 [MainParameters(
     "volume", "tradeSize", "sellImbalance", "drawdownSensitivity", "volumeElasticity", "excitation",
     "intradayAmplitude", "tradeGas")]

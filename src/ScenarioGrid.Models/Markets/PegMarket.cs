@@ -81,6 +81,7 @@ public enum PegBackingType
 ///     reserveRatio: 100 %}
 /// </code></example>
 [Component("peg-market", Family.Markets)]
+[SameInstance("market", "venue/market")]
 [Protocol(
     "Lido", "stETH", "USDC", "USDT", "Terra",
     Scope = "Generic model of the token's price and of a run, not of its contracts.")]
@@ -88,8 +89,15 @@ public enum PegBackingType
 [LoansFitSupply]
 [Slot("bridge", "Bridge, rollup or custodian that backs the token. Its thefts lower the price, and a bridge's pause "
     + "stops redemptions. Redemptions do not use its outflow limit, because the bridge simulates its own run.")]
-[Slot("underlying", "Market of the asset to which the token is pegged. Without it, that is the dollar.")]
-[Slot("venue", "Venue or router at which exiting holders sell.")]
+[Slot(
+    "underlying",
+    "Market of the asset to which the token is pegged. Par follows its price, including a depeg, which starts no "
+    + "run on this token. Its redemption queue does not pass. Without it, the asset is the dollar.")]
+[Slot(
+    "venue",
+    "Venue or router at which exiting holders sell. It must trade this token. The sales use depth that "
+    + "liquidations then lack. They move the market through runImpact, and again if the market feeds back its "
+    + "venues' flow. Sales that a closed venue rejects are not repeated.")]
 [DefiningMechanism(
     "the reserve and the arbitrage that hold the peg",
     "reserveRatio", "redemptionCapacity", "pegReversion")]

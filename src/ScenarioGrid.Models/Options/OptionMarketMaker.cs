@@ -28,8 +28,14 @@ namespace ScenarioGrid.Models.Options;
 /// </code></example>
 [Component("option-market-maker", Family.Options)]
 [SameInstance("surface/market", "market")]
-[Slot("market", "Market of the options' underlying asset.")]
-[Slot("surface", "Implied volatilities at which options are valued.")]
+[Slot(
+    "market",
+    "Market of the options' underlying asset. Quotes follow its price without delay, and a volatility shock "
+    + "shrinks their size. The market maker's own hedges do not move it.")]
+[Slot(
+    "surface",
+    "Implied volatilities at which options are valued. The market maker keeps quoting at the last volatilities "
+    + "while the surface is paused, and its loss on them is not measured.")]
 [MainParameters(
     "spread", "quoteSize", "refillTime", "fee", "tenor", "expiries", "strikes", "strikeSpacing", "rollTime")]
 [MainMeasures("traded")]

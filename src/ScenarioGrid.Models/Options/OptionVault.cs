@@ -51,9 +51,20 @@ namespace ScenarioGrid.Models.Options;
 [Component("option-vault", Family.Options)]
 [SameInstance("surface/market", "oracle/market")]
 [Protocol("Ribbon", Scope = "Generic model of a vault that sells options at auction.")]
-[Slot("surface", "Implied volatilities at which options are valued.")]
-[Slot("chain", "Chain on which the contracts run, and whose halts they share.")]
-[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
+[Slot(
+    "surface",
+    "Implied volatilities at which options are valued. A paused surface keeps its last volatilities for auctions, "
+    + "buybacks and the margin. The final valuation uses the present ones.")]
+[Slot(
+    "chain",
+    "Chain on which the contracts run, and whose halts they share. Auctions and buybacks stop during a halt, but "
+    + "expiries and rolls still close the options. A missed auction is not repeated before the next roll. Gas and "
+    + "congestion do not pass.")]
+[Slot(
+    "oracle",
+    "Oracle by which the contracts value the underlying asset. It settles expiries and checks the margin, but "
+    + "equity is valued at the market price. Auctions and buybacks stop while it reverts or is older than "
+    + "maxPriceAge.")]
 [DefiningMechanism("the capital behind the sold options", "capital")]
 [MainParameters(
     "capital", "sells", "tenor", "strikeDistance", "leverage", "rollTime", "spread", "maintenanceMargin",

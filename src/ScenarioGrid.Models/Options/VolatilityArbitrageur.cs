@@ -42,10 +42,23 @@ namespace ScenarioGrid.Models.Options;
 ///     surface: surface, depth: 2M USD/d, fee: 3 bps}
 /// </code></example>
 [Component("volatility-arbitrageur", Family.Options)]
-[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("market", "Market of the options' underlying asset.")]
-[Slot("oracle", "Oracle by which the contracts value the underlying asset.")]
-[Slot("surface", "Published volatilities against which the arbitrageur trades.")]
+[SameInstance("market", "oracle/market")]
+[Slot(
+    "chain",
+    "Chain on which trades pay for gas. They stop while it is halted. Congestion raises their gas price, but does "
+    + "not delay them.")]
+[Slot(
+    "market",
+    "Market of the options' underlying asset. Its price and variance give the fair value, including volatility "
+    + "shocks. The trades do not move it.")]
+[Slot(
+    "oracle",
+    "Oracle by which the contracts value the underlying asset. Quotes use its price, so its lag and errors add to "
+    + "the mispricing. It must price the same market. Trades stop while it reverts or is older than maxPriceAge.")]
+[Slot(
+    "surface",
+    "Published volatilities against which the arbitrageur trades. Trades continue while the surface is paused. "
+    + "Their cost is reported here as makersLoss, and is not charged to a vault, an exchange or a market maker.")]
 [SameInstance("surface/market", "market")]
 [MainParameters("depth", "fee", "interval", "tenor", "tradeGas", "maxPriceAge")]
 [MainMeasures("profit", "makersLoss", "mispricing", "trades")]

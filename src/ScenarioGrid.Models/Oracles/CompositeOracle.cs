@@ -56,9 +56,18 @@ namespace ScenarioGrid.Models.Oracles;
 ///     rule: median, minSources: 2}
 /// </code></example>
 [Component("composite-oracle", Family.Oracles)]
-[Slot("chain", "Chain on which the oracle runs, and whose halts it shares.")]
-[Slot("market", "Market against which the error of the price is measured.")]
-[Slot("sources", "Oracles whose prices are combined. The first is the primary source.")]
+[Slot(
+    "chain",
+    "Chain on which the oracle runs, and whose halts it shares. It keeps its last price during a halt, and reverts "
+    + "during any gracePeriod. The sources stop only if they name the chain too. Gas and congestion do not pass.")]
+[Slot(
+    "market",
+    "Market against which the error of the price is measured. It does not affect the price. Without it, the market "
+    + "of the first source is used.")]
+[Slot(
+    "sources",
+    "Oracles whose prices are combined. The first is the primary source. Their errors and ages pass. A source that "
+    + "reverts or is older than freezeAge is left out, and a paused one counts until then.")]
 [DefiningMechanism("the comparison of sources", "agreement", "breakLimit", "freezeAge")]
 [MainParameters("rule", "minSources", "agreement", "freezeAge", "breakLimit", "gracePeriod", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare", "usesFallback")]

@@ -41,8 +41,15 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("discount-oracle", Family.Oracles)]
 [Protocol("Pendle", Scope = "Models the discount oracles with which lenders price principal tokens.")]
 [FeedPricesMarket]
-[Slot("feed", "Oracle of the principal token itself, from whose price the yield is derived.")]
-[Slot("market", "Market of the principal token that is priced.")]
+[Slot(
+    "feed",
+    "Oracle of the principal token itself, from whose price the yield is derived. Its errors pass at each update "
+    + "of the yield. While it reverts, a linear discount keeps its last yield, and a compound one reverts too.")]
+[Slot(
+    "market",
+    "Market of the principal token that is priced. It gives the maturity and the face value. Slashing and the "
+    + "underlying's price pass through the face value unless isPegged is set. The token's own discount passes only "
+    + "through the feed.")]
 [DefiningMechanism("the discount to face value", "maxYield")]
 [MainParameters("discount", "maxYield", "isPegged", "updateInterval", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]

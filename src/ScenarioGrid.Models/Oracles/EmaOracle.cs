@@ -38,8 +38,14 @@ namespace ScenarioGrid.Models.Oracles;
 /// </code></example>
 [Component("ema-oracle", Family.Oracles)]
 [Protocol("Curve", Scope = "Models the moving average that a pool reports as its price.")]
-[Slot("chain", "Chain on which the oracle runs, and whose halts it shares.")]
-[Slot("venue", "Venue whose spot price is averaged.")]
+[Slot(
+    "chain",
+    "Chain on which the oracle runs, and whose halts it shares. It records and publishes nothing during a halt, "
+    + "and its price ages. Gas and congestion do not pass.")]
+[Slot(
+    "venue",
+    "Venue whose spot price is averaged. Liquidations and manipulation at that venue move the oracle. While the "
+    + "venue is closed, its last price is averaged and ages, but the oracle does not revert.")]
 [MainParameters("halfLife", "mean", "touchInterval", "truncation", "deviationLimit", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class EmaOracle(EmaOracle.Parameters p) : Component

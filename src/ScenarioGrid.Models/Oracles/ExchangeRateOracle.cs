@@ -40,8 +40,14 @@ namespace ScenarioGrid.Models.Oracles;
 /// </code></example>
 [Component("exchange-rate-oracle", Family.Oracles)]
 [Protocol("CAPO", Scope = "Models Aave's cap on the growth of an exchange rate.")]
-[Slot("market", "Market of the token that is priced. The oracle does not follow its discount.")]
-[Slot("underlying", "Oracle of the underlying asset. Without it, the underlying is worth one dollar.")]
+[Slot(
+    "market",
+    "Market of the token that is priced. It gives the initial rate and the error. The oracle follows neither its "
+    + "discount nor a theft of its backing. Use the shock exchange-rate-jump to change the rate.")]
+[Slot(
+    "underlying",
+    "Oracle of the underlying asset. Its price, age and reverts pass. Without it, the underlying is worth one "
+    + "dollar.")]
 [MainParameters("maxRateGrowth", "snapshotAge", "exchangeRate", "rateGrowth", "snapshotRate", "maxHourlyChange")]
 [MainMeasures("lagMax", "falseShare", "isCapped")]
 public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Component

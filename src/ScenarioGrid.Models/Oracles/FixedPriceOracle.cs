@@ -20,7 +20,10 @@ namespace ScenarioGrid.Models.Oracles;
 ///   oracle: {kind: fixed-price-oracle, market: usdc, price: 1 USD}
 /// </code></example>
 [Component("fixed-price-oracle", Family.Oracles)]
-[Slot("market", "Market of the token that is priced, against which the error is measured.")]
+[Slot(
+    "market",
+    "Market of the token that is priced, against which the error is measured. It gives the default price at the "
+    + "start. No later move, depeg or theft changes the price.")]
 [ConstantPrice]
 [MainParameters("price", "falseLimit")]
 [MainMeasures("lag", "lagMax", "falseShare")]

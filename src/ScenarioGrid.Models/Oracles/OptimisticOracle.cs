@@ -42,9 +42,16 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("optimistic-oracle", Family.Oracles)]
 [Protocol(
     "UMA", Scope = "Generic model of bonded assertions. The vote on a dispute is reduced to an error probability.")]
-[Slot("chain", "Chain on which prices are proposed and disputed.")]
-[Slot("lenders", "Lenders that use the price. Their cash is the prize for a false one.")]
-[Slot("market", "Market whose price honest proposers assert.")]
+[Slot(
+    "chain",
+    "Chain on which prices are proposed and disputed. Nothing settles during a halt, and congestion can keep a "
+    + "challenge out. Gas costs and reorganisations do not pass.")]
+[Slot(
+    "lenders",
+    "Lenders that use the price. Their cash is the prize for a false one, even while they are paused. The amount "
+    + "stolen is reported here, and is not deducted from that cash. They see the false price only if their own slot "
+    + "names this oracle.")]
+[Slot("market", "Market whose price honest proposers assert. Its moves reach the oracle after the challenge window.")]
 [DefiningMechanism(
     "the challenge of false claims",
     "window", "watchers", "watcherPresence", "detectionTime", "disputeErrorProbability")]

@@ -83,9 +83,19 @@ namespace ScenarioGrid.Models.Oracles;
     "Pyth", "RedStone",
     Scope = "Approximation by a short heartbeat. Updates on demand and confidence intervals are not modelled.")]
 [Protocol("Maker", "MakerDAO", "Sky", "OSM", Scope = "Models the delay of the Oracle Security Module, with osmDelay.")]
-[Slot("chain", "Chain on which updates are published. They stop while it is halted.")]
-[Slot("market", "Market of the token whose price is reported.")]
-[Slot("venues", "Venues whose prices the nodes observe. Without them, the nodes observe the market.")]
+[Slot(
+    "chain",
+    "Chain on which updates are published. They stop while it is halted, or its gas price exceeds maxGasPrice. The "
+    + "congestionShare of its delay slows them. They pay for gas, but add none to its demand.")]
+[Slot(
+    "market",
+    "Market of the token whose price is reported. Its moves and depegs pass, within minAnswer and maxAnswer. If "
+    + "this is an oracle, only its price passes, and not its age or reverts.")]
+[Slot(
+    "venues",
+    "Venues whose prices the nodes observe. Liquidations and manipulation there move the feed. A closed venue is "
+    + "left out, and updates stop if all are closed and marketWeight is 0. Without them, the nodes observe the "
+    + "market.")]
 [NeedsFirstHost]
 [MainParameters(
     "deviation", "heartbeat", "latency", "nodes", "quorum", "osmDelay", "minAnswer", "maxAnswer", "maxGasPrice",

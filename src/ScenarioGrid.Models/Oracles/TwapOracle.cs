@@ -55,8 +55,14 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("twap-oracle", Family.Oracles)]
 [Protocol(
     "Uniswap v2", "Uniswap v3", Scope = "Follows the pool's oracle. The mean is arithmetic in v2 and geometric in v3.")]
-[Slot("chain", "Chain on which the oracle runs, and whose halts it shares.")]
-[Slot("venue", "Venue whose spot price is averaged.")]
+[Slot(
+    "chain",
+    "Chain on which the oracle runs, and whose halts it shares. It records and publishes nothing during a halt, "
+    + "and its price ages. Gas and congestion do not pass.")]
+[Slot(
+    "venue",
+    "Venue whose spot price is averaged. Liquidations and manipulation at that venue move the oracle. While the "
+    + "venue is closed, its last price is averaged and ages, but the oracle does not revert.")]
 [MainParameters(
     "window", "mean", "cardinality", "truncation", "touchInterval", "deviationLimit", "breakLimit", "maxHourlyChange",
     "cadence", "bufferAge")]

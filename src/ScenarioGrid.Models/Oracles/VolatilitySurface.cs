@@ -27,7 +27,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>
 /// Market makers expect the added variance to decay with time constant shockTime, so it raises short expiries most. The
 /// SSVI form gives the volatility for each expiry and strike. Between publications the surface is constant regardless
-/// of the market, which is what arbitrageurs of stale quotes exploit.
+/// of the market, which is what arbitrageurs of stale quotes exploit. A pause or a halt stops the publications. If it
+/// lasts to the end, the last tick has the present volatilities, so that a scenario cannot end with a hidden loss.
 /// </para>
 /// <para>
 /// The defaults of fallResponse, fallMemory and shockTime were chosen on Deribit quotes during 22 falls of BTC and ETH
@@ -52,8 +53,14 @@ namespace ScenarioGrid.Models.Oracles;
 ///     skew: -0.27}
 /// </code></example>
 [Component("volatility-surface", Family.Oracles)]
-[Slot("market", "Market of the options' underlying asset.")]
-[Slot("chain", "Chain on which updates are published. They stop while it is halted.")]
+[Slot(
+    "market",
+    "Market of the options' underlying asset. Its variance, volatility shocks and falls raise the surface at the "
+    + "next publication. A rally adds nothing.")]
+[Slot(
+    "chain",
+    "Chain on which updates are published. They stop while it is halted. They pay its gas price, but congestion "
+    + "does not delay them.")]
 [MainParameters("premium", "skew", "curvature", "decay", "interval", "fallResponse", "shockTime", "publicationGas")]
 [MainMeasures("monthVolatility", "gasPaid")]
 public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Component
@@ -214,7 +221,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         Gap[i] = 0;
         InitialMarketVariance[i] = MarketCurrentVariance[i];
         InitialMarketLongRunVariance[i] = MarketLongRunVariance[i];
-        Publish(i, isOpen: true);
+        Publish(i, updates: true);
     }
 
     protected override void BeginTick(in Tick tick)
@@ -240,6 +247,11 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
             GasPaid[i] = Vec.Where(isOpen, _publications * GasCost.Compute(i, p.PublicationGas));
             Publish(i, isOpen);
         }
+
+        if (tick.IsLast && !isOpen.All)
+        {
+            Publish(i, !isOpen);
+        }
     }
 
     /// <summary>Returns a fitted volatility's square times the relative change in a variance of the market.</summary>
@@ -248,10 +260,10 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
     private Vec ComputeLogPrice(int i) => LaneMath.Log(Vec.Max(MarketPrice[i], MinPrice));
 
-    private void Publish(int i, Mask isOpen)
+    private void Publish(int i, Mask updates)
     {
         void Update(Lane lane, Vec value, double min) =>
-            lane[i] = Vec.Select(isOpen, Vec.Clamp(value, min, 1e6), lane[i]);
+            lane[i] = Vec.Select(updates, Vec.Clamp(value, min, 1e6), lane[i]);
 
         var current = MarketCurrentVariance[i];
         var longRun = MarketLongRunVariance[i];

@@ -41,9 +41,19 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("balanced-portfolio", Family.Portfolios)]
 [SameInstance("oracle/market", "router/market")]
-[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("oracle", "Source of the price by which lenders decide to liquidate the portfolio.")]
-[Slot("router", "Venue or router at which the portfolio trades the token.")]
+[Slot(
+    "chain",
+    "Chain on which trades pay for gas. They stop while it is halted. Congestion raises their gas price, but does "
+    + "not delay them.")]
+[Slot(
+    "oracle",
+    "Source of the price by which lenders decide to liquidate the portfolio. It must price the router's token. Its "
+    + "errors can cause a liquidation, and none starts while it reverts or is older than maxPriceAge. Rebalancing "
+    + "and the measures use the market price.")]
+[Slot(
+    "router",
+    "Venue or router at which the portfolio trades the token. Its market values the portfolio, which pays its fee "
+    + "and price impact. Rebalancing and liquidation wait while it is closed.")]
 [MainParameters(
     "value", "weight", "rule", "width", "interval", "targetVolatility", "floor", "multiplier", "leverageLimit",
     "borrowRate")]

@@ -32,9 +32,19 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("delta-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "router/market")]
-[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("book", "Holder of the options that are hedged.", IsClient = true)]
-[Slot("router", "Venue or router at which the underlying is traded.")]
+[Slot(
+    "chain",
+    "Chain on which trades pay for gas. They stop while it is halted. Congestion raises their gas price, but does "
+    + "not delay them.")]
+[Slot(
+    "book",
+    "Holder of the options that are hedged. The profit and the costs of the hedge go to its equity. The hedge "
+    + "follows its positions, and does not stop when the holder's chain or oracle does.",
+    IsClient = true)]
+[Slot(
+    "router",
+    "Venue or router at which the underlying is traded. The hedger pays its fee and price impact. A hedge that "
+    + "falls due while it is closed waits for the next interval.")]
 [MainParameters("rule", "interval", "width", "riskAversion", "tradeGas")]
 [MainMeasures("profit", "tradingCost", "openShare", "trades")]
 public sealed class DeltaHedger : QuotingComponent

@@ -40,10 +40,23 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </code></example>
 [Component("option-hedger", Family.Portfolios)]
 [SameInstance("book/surface/market", "desk/market"), SameInstance("book/surface/market", "router/market")]
-[Slot("chain", "Chain on which trades pay for gas. They stop while it is halted.")]
-[Slot("book", "Holder of the options that are hedged.", IsClient = true)]
-[Slot("router", "Venue or router at which the underlying is traded.")]
-[Slot("desk", "Market maker that quotes the options used as hedges.")]
+[Slot(
+    "chain",
+    "Chain on which trades pay for gas. They stop while it is halted. Congestion raises their gas price, but does "
+    + "not delay them.")]
+[Slot(
+    "book",
+    "Holder of the options that are hedged. The profit and the costs of the hedge go to its equity. The hedge "
+    + "follows its positions, and does not stop when the holder's chain or oracle does.",
+    IsClient = true)]
+[Slot(
+    "router",
+    "Venue or router at which the underlying is traded. The hedger pays its fee and price impact. A hedge that "
+    + "falls due while it is closed waits for the next interval.")]
+[Slot(
+    "desk",
+    "Market maker that quotes the options used as hedges. The hedger pays its spread and fee, up to the size that "
+    + "it quotes, and trades no options while it is paused. It never defaults on them.")]
 [DefiningMechanism("the hedge with options", "hedgeRatio", "positionLimit")]
 [MainParameters(
     "hedgeRatio", "optionInterval", "rule", "interval", "width", "positionLimit", "volatilityStress", "riskAversion")]

@@ -52,7 +52,11 @@ namespace ScenarioGrid.Models.Portfolios;
 [Component("risk-parity-portfolio", Family.Portfolios)]
 [MaxCount("venues", MaxTokens)]
 [HeldTokensHavePrices]
-[Slot("venues", "Venues at which the portfolio trades, one for each asset.")]
+[Slot(
+    "venues",
+    "Venues at which the portfolio trades, one for each asset. Their markets value the holdings, and the portfolio "
+    + "pays their fees and price impact, but no gas. An order that a closed venue rejects waits for the next "
+    + "rebalancing.")]
 [MainParameters("value", "weights", "targetVolatility", "interval", "lookback")]
 [MainMeasures("netAssetValue", "drawdown", "tradingCost", "largestRisk")]
 public sealed class RiskParityPortfolio(RiskParityPortfolio.Parameters p) : Component, IMarketObserver

@@ -23,7 +23,10 @@ namespace ScenarioGrid.Models.Portfolios;
 ///     tailProbability: 1 %, period: 1d}
 /// </code></example>
 [Component("tail-reserve", Family.Portfolios)]
-[Slot("market", "Market of the position that the reserve covers.")]
+[Slot(
+    "market",
+    "Market of the position that the reserve covers. Its current variance sizes the reserve, without regard to "
+    + "shocks. The loss is its fall over a period, without fees or price impact.")]
 [MainParameters("position", "tailProbability", "period")]
 [MainMeasures("reserve", "uncovered", "breaches")]
 public sealed class TailReserve(TailReserve.Parameters p) : Component

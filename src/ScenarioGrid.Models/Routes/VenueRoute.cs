@@ -52,10 +52,19 @@ namespace ScenarioGrid.Models.Routes;
 [Component("venue-route", Family.Routes)]
 [SameInstance("market", "first/market")]
 [SameInstance("first/quoteMarket", "second/market")]
-[Slot("chain", "Chain on which the route trades, and whose halts it shares.")]
-[Slot("first", "Venue that trades the token against the intermediate coin.")]
-[Slot("market", "Market of the token that the route trades.")]
-[Slot("second", "Venue that trades the intermediate coin against dollars.")]
+[Slot(
+    "chain",
+    "Chain on which the route trades, and whose halts it shares. The route also stops when either venue does. Its "
+    + "own gas and congestion are not modelled.")]
+[Slot(
+    "first",
+    "Venue that trades the token against the intermediate coin. Its fee and price impact pass, and the route is "
+    + "closed while it is. Its quoteMarket is the intermediate coin.")]
+[Slot("market", "Market of the token that the route trades. It must be the market of the first venue.")]
+[Slot(
+    "second",
+    "Venue that trades the intermediate coin against dollars. Its fee, its price impact and a depeg of that coin "
+    + "pass, and the route is closed while it is.")]
 [MainParameters("margin")]
 [MainMeasures("slippage", "hubShare", "solverProfit")]
 public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent, IDepthRelay

@@ -41,9 +41,19 @@ namespace ScenarioGrid.Models.Services;
 ///     positionGas: 230k gas}
 /// </code></example>
 [Component("on-chain-pricer", Family.Services)]
-[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
-[Slot("chain", "Chain whose gas the pricing of portfolios uses.")]
-[Slot("exchange", "Exchange whose liquidations must be priced.", IsClient = true)]
+[Slot(
+    "gateway",
+    "Service through which keepers reach the chain. Its delay and rejections slow them, and its outage stops them. "
+    + "Traders and oracles do not use it. Without it, keepers reach the chain directly.")]
+[Slot(
+    "chain",
+    "Chain whose gas the pricing of portfolios uses. Its gas price, gas limit and congestion decide whether a "
+    + "liquidation is included, and a halt stops all of them.")]
+[Slot(
+    "exchange",
+    "Exchange whose liquidations must be priced. They add their gas to the chain's demand. The pricer slows only a "
+    + "portfolio-margin that names it in its own slot pricer.",
+    IsClient = true)]
 [MainParameters(
     "positions", "positionGas", "liquidationGas", "gasLimit", "pricingError", "makerPositions", "positionValue",
     "keeperLatency")]
@@ -87,7 +97,7 @@ public sealed class OnChainPricer(OnChainPricer.Parameters p) : Component
     }
 
     /// <summary>Keepers that liquidate accounts.</summary>
-    public Keepers Keepers { get; } = new(p.Keepers, "gateway.criticalDelay");
+    public Keepers Keepers { get; } = new(p.Keepers, "gateway.delay");
 
     /// <summary>Notional value that the exchange liquidated in the previous tick.</summary>
     public Lane<Usd> Liquidated { get; } = Lane.Input<Usd>("exchange.liquidated", fallback: 0);

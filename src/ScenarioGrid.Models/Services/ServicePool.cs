@@ -51,8 +51,14 @@ namespace ScenarioGrid.Models.Services;
 ///     baseLoad: 480 /s}
 /// </code></example>
 [Component("service-pool", Family.Services)]
-[Slot("chain", "Chain on which the service depends.")]
-[Slot("market", "Market whose volatility drives the traffic.")]
+[Slot(
+    "chain",
+    "Chain on which the service depends. While it is halted, the service is down and completes no requests. Its "
+    + "gas price and congestion do not pass.")]
+[Slot(
+    "market",
+    "Market whose volatility drives the traffic. A change in its price matters only through its realised "
+    + "volatility. Without it, the traffic ignores markets.")]
 [MainParameters(
     "servers", "serviceRate", "baseLoad", "policy", "queueLimit", "timeout", "retries", "autoscale", "regions",
     "rateLimit")]
@@ -279,8 +285,7 @@ public sealed class ServicePool : Component
     /// Number of attempts in the tick that were lost at failed servers. They were in flight at the failure, or were
     /// sent before it was detected.
     /// </summary>
-    [Outflow("requests")] [Bounds(0)]
-    public Lane<Count> LostInFlight { get; } = Lane.Output<Count>(0, Aggregation.Total);
+    [Outflow("requests")] public Lane<Count> LostInFlight { get; } = Lane.State<Count>();
 
     /// <summary>Number of retries in the tick.</summary>
     [Bounds(0)] public Lane<Count> Retries { get; } = Lane.Output<Count>(0, Aggregation.Total);

@@ -17,8 +17,12 @@ namespace ScenarioGrid.Models.Services;
 /// </para>
 /// <para>
 /// Oracles, bridges and sequencers name the host in their <c>host</c> slot, and may also name a <c>secondHost</c>. They
-/// keep running while either host is up, and stop if the two disagree. Naming the same host twice is the same as naming
-/// it once. A compromised host deceives them while the other host is down or compromised too.
+/// keep running while either host is up. Naming the same host twice is the same as naming it once.
+/// </para>
+/// <para>
+/// Push feeds, multisig bridges and optimistic bridges stop if their two hosts disagree. A compromised host deceives
+/// them while the other host is down or compromised too. Sequencers and light clients do not trust a host's data, so a
+/// compromise neither stops nor deceives them.
 /// </para>
 /// <para>
 /// Hosts fail independently, so all regions of one provider are one host. Two regions of Google Cloud shared 0.9

@@ -57,7 +57,10 @@ namespace ScenarioGrid.Models.Venues;
 [Component("concentrated-liquidity-venue", Family.Venues)]
 [Protocol("Uniswap v3", Scope = "Models a pool whose liquidity is grouped into price bins.")]
 [Protocol("Uniswap v4", Scope = "Approximation by a v3 pool. Hooks are not modelled.")]
-[Slot("quoteMarket", "Market of the token in which prices are quoted. Without it, that is the dollar.")]
+[Slot(
+    "quoteMarket",
+    "Market of the token in which prices are quoted. Its depeg revalues the quote reserve. Sellers receive that "
+    + "token's dollar value without selling it, unless they use a venue-route. Without it, the quote is the dollar.")]
 [DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "fee", "range", "shape", "tailShare", "refillTime", "recentreAt", "recentreCost", "turnover",

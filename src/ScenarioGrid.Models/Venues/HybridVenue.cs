@@ -50,8 +50,14 @@ namespace ScenarioGrid.Models.Venues;
 ///     ammCapital: 20 %}
 /// </code></example>
 [Component("hybrid-venue", Family.Venues)]
-[Slot("gateway", "Service through which market makers update their quotes.")]
-[Slot("sequencer", "Operator of the order book, which matches no orders while it is down.")]
+[Slot(
+    "gateway",
+    "Service through which market makers update their quotes. Its delay makes the quotes stale and wider. During "
+    + "its outage, quotes that are taken are not replaced. Takers do not use it.")]
+[Slot(
+    "sequencer",
+    "Operator of the order book, which matches no orders while it is down. Its quotes are then removed, but the "
+    + "pool keeps trading. Only outages pass, and not delays or false data.")]
 [MainParameters(
     "liquidity", "ammCapital", "ammFee", "ammQuoting", "concentration", "halfSpread", "takerFee", "makerLatency",
     "refillHalfLife", "withdrawalByDrawdown")]

@@ -30,8 +30,14 @@ namespace ScenarioGrid.Models.Venues;
 ///     halfSpread: 1 bps}
 /// </code></example>
 [Component("order-book-venue", Family.Venues)]
-[Slot("gateway", "Service through which market makers update their quotes.")]
-[Slot("sequencer", "Operator of the order book, which matches no orders while it is down.")]
+[Slot(
+    "gateway",
+    "Service through which market makers update their quotes. Its delay makes the quotes stale and wider. During "
+    + "its outage, quotes that are taken are not replaced. Takers do not use it.")]
+[Slot(
+    "sequencer",
+    "Operator of the order book, which matches no orders while it is down. Its quotes are then removed. Only "
+    + "outages pass, and not delays or false data.")]
 [MainParameters(
     "liquidity", "halfSpread", "takerFee", "depthPower", "refillHalfLife", "makerLatency", "withdrawalByDrawdown",
     "withdrawalByVolatility", "tickSize", "matching")]

@@ -52,7 +52,10 @@ namespace ScenarioGrid.Models.Venues;
 /// </code></example>
 [Component("stableswap-venue", Family.Venues)]
 [Protocol("Curve", Scope = "Follows the StableSwap invariant. Cryptoswap pools and crvUSD are not modelled.")]
-[Slot("quoteMarket", "Market of the token in which prices are quoted. Without it, that is the dollar.")]
+[Slot(
+    "quoteMarket",
+    "Market of the token in which prices are quoted. Its depeg revalues the quote reserve. Sellers receive that "
+    + "token's dollar value without selling it, unless they use a venue-route. Without it, the quote is the dollar.")]
 [DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "amplification", "fee", "coins", "peg", "refillTime", "emaHalfLife", "turnover", "arbitrage",

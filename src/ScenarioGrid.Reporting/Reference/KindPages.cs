@@ -246,8 +246,8 @@ internal static class KindPages
     [
         Text(parameter.Name),
         FormatDefault(parameter),
-        parameter.Unit is null ? Text("") : Value(parameter, parameter.Low),
-        parameter.Unit is null ? Text("") : Value(parameter, parameter.High),
+        FormatBound(parameter, parameter.Low),
+        FormatBound(parameter, parameter.High),
         Text(DescribeType(parameter)),
         Text(DescribeOrigin(parameter)),
         Text(JoinLines(XmlDocs.Summary(parameter.Property))),
@@ -370,6 +370,9 @@ internal static class KindPages
     };
 
     /// <summary>Formats a value of a parameter.</summary>
+    private static FormattedValue FormatBound(ParameterInfo parameter, double bound) =>
+        parameter.Unit is null ? Text("") : new FormattedValue(bound, QuantityFormat.Bound(parameter, bound));
+
     private static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
     {
         { Choices: { } choices } => Text(choices[(int)value]),

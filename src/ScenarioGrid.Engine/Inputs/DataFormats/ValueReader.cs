@@ -154,8 +154,9 @@ public sealed class ValueReader(DiagnosticBag problems)
         }
         else
         {
+            string Format(double bound) => QuantityFormat.Bound(parameter, bound, FormatBound(bound, unit, suffix));
             problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be between "
-                + $"{FormatBound(parameter.Low, unit, suffix)} and {FormatBound(parameter.High, unit, suffix)}"
+                + $"{Format(parameter.Low)} and {Format(parameter.High)}"
                 + (parameter.AllowsNone ? ", or none for no limit" : ""));
         }
 

@@ -40,9 +40,18 @@ public sealed record ResponderParameters : PartParameters
 /// withdrawals continue.
 /// </para>
 /// </remarks>
-[Slot("freezes", "Lenders that an alarm freezes, so that they make no new loans against the token.")]
-[Slot("governance", "Body that must decide on each response, and adds its decision time.")]
-[Slot("targets", "Instances that an alarm pauses.")]
+[Slot(
+    "freezes",
+    "Lenders that an alarm freezes, so that they make no new loans against the token. Liquidations, repayments and "
+    + "withdrawals continue, so a freeze does not protect against earlier loans.")]
+[Slot(
+    "governance",
+    "Body that must decide on each response, and adds its decision time. Only that time passes. A capture of the "
+    + "body neither blocks nor causes a pause.")]
+[Slot(
+    "targets",
+    "Instances that an alarm pauses. Each stops as under the shock pause, for honest users too. A paused oracle "
+    + "keeps its last price. The pause does not wait for a halted or congested chain.")]
 public sealed class Responders(ResponderParameters p) : Part
 {
     private const double DaySeconds = 86_400;

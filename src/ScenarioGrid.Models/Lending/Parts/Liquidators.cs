@@ -37,8 +37,15 @@ public enum KeeperGasPolicy
 /// Money is measured in units of the borrowed token, scaled so that one unit is initially worth one dollar.
 /// </para>
 /// </remarks>
-[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
-[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
+[Slot(
+    "chain",
+    "Chain on which liquidations compete for gas. Its halts stop the protocol, and its gas price and congestion "
+    + "slow keepers. Its reorganisations and a theft from a rollup do not reach the loans or deposits. Without it, "
+    + "liquidations meet no congestion or halt.")]
+[Slot(
+    "gateway",
+    "Service through which keepers reach the chain. Its delay and rejections slow them, and its outage stops them. "
+    + "Borrowers, oracles and attackers do not use it. Without it, keepers reach the chain directly.")]
 public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router")
 {
     public sealed record Parameters : PartParameters

@@ -20,9 +20,21 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// price.
 /// </para>
 /// </remarks>
-[Slot("oracle", "Oracle by which the contracts value the collateral.")]
-[Slot("router", "Venue or router at which seized collateral is sold. Its market is that of the collateral.")]
-[Slot("borrowed", "Market of the borrowed token. Without it, the debt is in dollars.")]
+[Slot(
+    "oracle",
+    "Oracle by which the contracts value the collateral. Its lag and errors decide loans and liquidations, but "
+    + "losses are valued at the market price. Both stop while it reverts or is older than maxPriceAge. Otherwise a "
+    + "paused oracle's last price is used.")]
+[Slot(
+    "router",
+    "Venue or router at which seized collateral is sold. Its market is that of the collateral, so a depeg passes "
+    + "here. Keepers bear its fee and price impact. While it is closed, they buy no collateral, which stops the "
+    + "liquidations of cdp-lending. The other lenders still seize collateral.")]
+[Slot(
+    "borrowed",
+    "Market of the borrowed token. Its price values the debt at once, without the lag of an oracle, and keepers "
+    + "buy it without price impact. Maker and Liquity value their own coin at one dollar, so there it changes only "
+    + "keepers' costs. Without it, the debt is in dollars.")]
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules)
 {
     /// <summary>First random draw number that is free for the protocol's use.</summary>
@@ -409,7 +421,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
             EndBorrowerActions(actions, i);
         }
 
-        var canAct = IsOpen(i) & Liquidators.Sales.IsUp[i] & rounds.Occur;
+        var canAct = IsOpen(i) & rounds.Occur;
         Borrowers.ArrangeForKeepers(Price(i), canAct, i);
         return new()
         {

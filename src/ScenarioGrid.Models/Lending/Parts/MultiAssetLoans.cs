@@ -18,10 +18,25 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// Attackers pledge the asset under attackAsset. They borrow in all modes, best LTV first, within their debt caps.
 /// </para>
 /// </remarks>
-[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
-[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
-[Slot("oracles", "Oracle by which the contracts value the assets of a price factor.")]
-[Slot("routers", "Venue or router at which keepers trade the assets of a price factor.")]
+[Slot(
+    "chain",
+    "Chain on which liquidations compete for gas. Its halts stop the protocol, and its gas price and congestion "
+    + "slow keepers. Its reorganisations and a theft from a rollup do not reach the loans or deposits. Without it, "
+    + "liquidations meet no congestion or halt.")]
+[Slot(
+    "gateway",
+    "Service through which keepers reach the chain. Its delay and rejections slow them, and its outage stops them. "
+    + "Borrowers, oracles and attackers do not use it. Without it, keepers reach the chain directly.")]
+[Slot(
+    "oracles",
+    "Oracle by which the contracts value the assets of a price factor. Its lag and errors decide loans and "
+    + "liquidations, but losses are valued at the market price. Accounts with such an asset are not liquidated while "
+    + "it reverts or is older than maxPriceAge.")]
+[Slot(
+    "routers",
+    "Venue or router at which keepers trade the assets of a price factor. Its market gives their market price. "
+    + "Keepers bear its fee and price impact, and make no trade that needs it while it is closed. Compound still "
+    + "absorbs accounts.")]
 internal sealed class MultiAssetLoans : LoanMarket
 {
     private const int KeeperDraw = 0;

@@ -6,8 +6,15 @@ namespace ScenarioGrid.Models.Margin.Parts;
 
 /// <summary>The accounts, liquidations and funds of a perpetual futures exchange with any number of markets.</summary>
 /// <remarks>A tick settles earlier orders, accrues funding, collects margin calls, and then liquidates.</remarks>
-[Slot("gateway", "Service through which keepers reach the chain. Without it, they reach it directly.")]
-[Slot("chain", "Chain on which liquidations compete for gas. Without it, they meet no congestion or halt.")]
+[Slot(
+    "gateway",
+    "Service through which keepers reach the chain. Its delay and rejections slow them, and its outage stops them. "
+    + "Traders and oracles do not use it. Without it, keepers reach the chain directly.")]
+[Slot(
+    "chain",
+    "Chain on which liquidations compete for gas. Its halts stop the protocol, and its gas price and congestion "
+    + "slow keepers. Its reorganisations and a theft from a rollup do not reach the accounts. Without it, "
+    + "liquidations meet no congestion or halt.")]
 public sealed class ClearingHouse : Part
 {
     private readonly ClearingHouseParameters _p;

@@ -11,6 +11,7 @@ namespace ScenarioGrid.Models.Parts.Credit;
 /// <code>
 /// probability of acting in a block = inclusion * (1 - exp(-time / (keeperLatency + gatewayDelay)))
 /// </code>
+/// <para>Keepers do not act while their gateway is down.</para>
 /// </remarks>
 /// <param name="p">Parameters.</param>
 /// <param name="gatewayDelay">
@@ -61,6 +62,9 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     /// <summary>Time that keepers' requests take to reach the chain.</summary>
     public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>(gatewayDelay, fallback: 0);
 
+    /// <summary>True while the gateway passes on keepers' requests.</summary>
+    public FlagLane GatewayIsUp { get; } = FlagLane.Input("gateway.isUp", fallback: true);
+
     /// <summary>Gas used by liquidations in this tick.</summary>
     public Lane<Gas> GasUsed { get; } = Lane.Push<Gas>("chain.protocolGas");
 
@@ -107,8 +111,9 @@ public sealed class Keepers(Keepers.Parameters p, string gatewayDelay) : Part
     public void EndTick(in Tick tick, int i) =>
         TimeSinceBlock[i] = Vec.Where(Vec.Equal(Blocks[i], 0) & ChainIsUp[i], TimeSinceBlock[i] + tick.Seconds);
 
-    /// <summary>Returns keepers' mean reaction time, including the delay at the gateway.</summary>
-    public Vec GetLatency(int i) => p.KeeperLatency + GatewayDelay[i];
+    /// <summary>Returns keepers' mean reaction time with the gateway's delay, which is infinite in an outage.</summary>
+    public Vec GetLatency(int i) =>
+        Vec.Select(GatewayIsUp[i], p.KeeperLatency + GatewayDelay[i], double.PositiveInfinity);
 
     /// <summary>Returns the probability that a standard bid is included within a number of blocks.</summary>
     public Vec InclusionProbability(Vec blocks, int i) => 1 - LaneMath.Pow(1 - Vec.Clamp(Inclusion[i], 0, 1), blocks);

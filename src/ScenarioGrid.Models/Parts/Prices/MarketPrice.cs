@@ -31,7 +31,9 @@ public readonly record struct PriceMotion(Vec Variance, Vec Jump = default);
 /// </summary>
 public sealed record MarketParameters : PartParameters, IConstrainedParameters
 {
-    /// <summary>Initial price, in dollars per token.</summary>
+    /// <summary>
+    /// Initial price, in dollars per token. For a principal token it is the face value, and the price starts lower.
+    /// </summary>
     [Bounds(1e-9, 1e9)] public Quantity<UsdPerToken> Spot { get; init; } = new(2000);
 
     /// <summary>Annual growth rate of the expected price. At 0, the price is a martingale.</summary>

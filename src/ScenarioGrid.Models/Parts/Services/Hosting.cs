@@ -14,8 +14,16 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// </code>
 /// <para>An outage of the honest host leaves only the compromised one, so it also starts a deception.</para>
 /// </remarks>
-[Slot("host", "Infrastructure on which the nodes run, and whose outages and takeovers they share.")]
-[Slot("secondHost", "Second provider of infrastructure, which the nodes use in addition to the first.")]
+[Slot(
+    "host",
+    "Infrastructure on which the nodes run. An outage stops a feed, a bridge or a sequencer. A takeover falsifies "
+    + "a feed's prices and robs a multisig or optimistic bridge, but harms no light client or rollup. The watchers, "
+    + "provers and council of a rollup do not run on it.")]
+[Slot(
+    "secondHost",
+    "Second provider of infrastructure, which the nodes use in addition to the first. They keep running while "
+    + "either host is up, and pay both. A feed, a multisig bridge or an optimistic bridge stops while the two "
+    + "disagree, and is deceived only if all hosts that are up are compromised.")]
 public sealed class Hosting : Part
 {
     /// <summary>Primary host.</summary>

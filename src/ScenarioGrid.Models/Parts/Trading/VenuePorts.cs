@@ -21,8 +21,16 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// its reserves.
 /// </param>
 /// <param name="arbitrageLag">Ticks until arbitrageurs respond to an order, or -1 if there is no arbitrage.</param>
-[Slot("chain", "Chain on which the venue settles. Trading stops while it is halted.")]
-[Slot("market", "Market of the token that is traded, which gives its price outside the venue.")]
+[Slot(
+    "chain",
+    "Chain on which the venue settles. Trading stops while it is halted, and its block time paces the refill. At a "
+    + "pool, its gas price and any queue also hold back arbitrage. Its reorganisations and a theft from a rollup do "
+    + "not reach the venue.")]
+[Slot(
+    "market",
+    "Market of the token that is traded, which gives its price outside the venue. Its moves and depegs pass "
+    + "through arbitrage or quotes, and a regime can thin the liquidity. Trades move the market only if it has a "
+    + "price impact, as a long-tail token does.")]
 public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 {
     private const double MinMultiple = 1e-6;

@@ -19,9 +19,6 @@ public sealed class BookSettlement(BookParameters p) : Part
 
     private readonly double _sqrtLatency = Math.Sqrt(p.SettlementLatency / Tick.SecondsPerYear);
 
-    /// <summary>Value of the book's matches that failed to settle.</summary>
-    [Bounds(0)] public Lane<Usd> FailedSettlements { get; } = Lane.Output<Usd>(0, Aggregation.Total);
-
     /// <summary>Value of the book's matches that have not yet settled on the chain.</summary>
     [Bounds(0)] public Lane<Usd> Unsettled { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 

@@ -97,7 +97,6 @@ internal readonly struct LaterBookTrades(
         var fair = ports.MarketPrice[i];
         var matched = run.Blocks * (isSell ? output : slice);
         book.Matched += matched;
-        book.BookSettlement.FailedSettlements[i] += settlement.FailureProbability * matched;
         book.MakerRevenue[i] += run.Blocks * (isSell ? slice * fair - output : slice - output * fair);
         return run.Blocks * output;
     }

@@ -32,6 +32,9 @@ namespace ScenarioGrid.Models.Venues.Parts;
 /// stale price is the market price of L ago.
 /// </para>
 /// <para>
+/// While the gateway is down, its delay is the age of the outage, and market makers replace no quotes that are taken.
+/// </para>
+/// <para>
 /// The fee is not added to the half-spread, because market makers do not pay it. Takers of stale quotes do pay it,
 /// which already makes small moves unprofitable to exploit.
 /// </para>
@@ -62,6 +65,9 @@ public sealed class MarketMakers(BookParameters p) : Part
 
     /// <summary>Time that quote updates take to pass through the gateway.</summary>
     public Lane<Second> GatewayDelay { get; } = Lane.Input<Second>("gateway.delay", fallback: 0);
+
+    /// <summary>True while the gateway passes on quotes.</summary>
+    public FlagLane GatewayIsUp { get; } = FlagLane.Input("gateway.isUp", fallback: true);
 
     /// <summary>Path of the market price within a tick.</summary>
     public IntratickPath IntratickPath { get; } = new("market");

@@ -380,7 +380,11 @@ public sealed class OrderBook : Part
         return Vec.Where(isManipulated, BookQuotes.GetManipulatedPrice(i, _fair, bid, ask));
     }
 
-    private Vec GetHalfLife(int i) => _p.RefillHalfLife / Vec.Clamp(MarketMakers.DepthMultiple[i], MinRefillSpeed, 1);
+    private Vec GetHalfLife(int i)
+    {
+        var speed = Vec.Where(MarketMakers.GatewayIsUp[i], MarketMakers.DepthMultiple[i]);
+        return _p.RefillHalfLife / Vec.Clamp(speed, MinRefillSpeed, 1);
+    }
 
     /// <summary>Returns the depth of the book at 100 bps before any trades.</summary>
     private Vec GetShownDepth(int i) => Vec.Where(_bookUp, _bookDepth * MarketMakers.DepthMultiple[i]);
@@ -417,7 +421,6 @@ public sealed class OrderBook : Part
         TradeThroughs[i] = 0;
         MakerLoss[i] = 0;
         MakerRevenue[i] = 0;
-        BookSettlement.FailedSettlements[i] = 0;
     }
 
     private void SetTopPrices(Vec anchor, Vec halfSpread)
@@ -647,8 +650,6 @@ public sealed class OrderBook : Part
         Pool.Volume += _repeats * (isSell ? curvePaid : execution.CurveIn);
         Matched += _repeats * (isSell ? bookPaid : settled);
         MakerRevenue[i] += _repeats * (isSell ? settled * _fair - bookPaid : settled - bookPaid * _fair);
-        var failed = Vec.Where(fails, isSell ? execution.BookOut : execution.BookIn);
-        BookSettlement.FailedSettlements[i] += _repeats * failed;
         return new Fill(execution.Remaining + (execution.BookIn - settled), curvePaid + bookPaid);
     }
 

@@ -10,7 +10,6 @@ public class BookSettlementTests
         var (venue, harness) = Make(Quiet with { SettlementFailure = new(1) });
         harness.Set(venue.VenuePorts.Sell, 10).Step();
         Assert.Equal(0, Value(venue.VenuePorts.SoldBase) + Value(venue.VenuePorts.Proceeds));
-        Assert.InRange(Value(venue.OrderBook.BookSettlement.FailedSettlements), 0.99 * 10 * Price, 10 * Price);
     }
 
     [Fact]
@@ -25,7 +24,7 @@ public class BookSettlementTests
         harness.Set(venue.VenuePorts.MarketVolatility, 1.5).Set(venue.VenuePorts.Sell, 1).Step();
         var stdDev = 1.5 * Math.Sqrt(1.0 / 8760);
         var expected = 1 - 0.99 * (1 - 2 * Gaussian.Cdf(-0.02 / stdDev));
-        var share = venue.OrderBook.BookSettlement.FailedSettlements.Span.ToArray().Count(f => f > 0) / (double)Paths;
+        var share = venue.VenuePorts.SoldBase.Span.ToArray().Count(sold => sold == 0) / (double)Paths;
         Assert.Equal(expected, share, 4 * Math.Sqrt(expected * (1 - expected) / Paths));
     }
 

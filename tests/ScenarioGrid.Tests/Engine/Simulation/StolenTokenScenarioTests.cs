@@ -238,7 +238,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
     public void A_venue_or_lender_of_another_token_is_an_error(string setting)
     {
         var errors = Assert.Throws<CampaignException>(() => Load(Text, setting)).Diagnostics;
-        Assert.Equal("DIFFERENT_REF", Assert.Single(errors).Code);
+        Assert.Equal("DIFFERENT_REF", Assert.Single(errors.Select(error => error.Code).Distinct()));
     }
 
     [Fact]
