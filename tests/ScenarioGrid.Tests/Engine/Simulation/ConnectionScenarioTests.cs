@@ -7,7 +7,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// <summary>Outages, pauses and sales that must pass through a slot, each beside a control without them.</summary>
 public class ConnectionScenarioTests
 {
-    private const string Crash = "{at: 10m, shock: price-jump, market: eth, size: -40 %, fall: 1m}";
+    private const string Crash = "{at: 10m, shock: price-jump, market: eth, size: -40 %, fall: 20m}";
     private const string Outage = "{at: 0s, shock: server-outage, service: rpc, fraction: 100 %, for: 2h}";
     private const string Gateway = "rpc: {kind: service-pool, resolution: mean-field, burstMultiple: 1}";
 
