@@ -1,7 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using ScenarioGrid.Engine.Yaml;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -104,23 +102,6 @@ public static class QuantityFormat
         return $"{value.ToString("R", CultureInfo.InvariantCulture)} {suffix}".TrimEnd();
     }
 
-    /// <summary>Formats the lower or upper bound of a parameter as a text that the parameter accepts.</summary>
-    /// <param name="parameter">The parameter, which must have a unit.</param>
-    /// <param name="bound">The bound. It is rounded towards the other bound if necessary.</param>
-    /// <param name="preferred">A text of the bound to use if it is accepted.</param>
-    public static string Bound(ParameterInfo parameter, double bound, string? preferred = null)
-    {
-        // Ten such steps change the fourth significant digit.
-        const double RelativeStep = 1e-4;
-        const int Steps = 10;
-
-        ArgumentNullException.ThrowIfNull(parameter);
-        var step = (bound < parameter.High ? RelativeStep : -RelativeStep) * Math.Abs(bound);
-        var rounded = Enumerable.Range(0, Steps + 1).Select(count => Text(bound + count * step, parameter.Unit));
-        var texts = preferred is null ? rounded : rounded.Prepend(preferred);
-        return texts.FirstOrDefault(text => IsAccepted(parameter, text)) ?? Exact(bound, parameter.Unit!);
-    }
-
     /// <summary>Formats a number with at most four significant digits. Integers below 1e7 are shown in full.</summary>
     public static string Number(double value)
     {
@@ -152,23 +133,6 @@ public static class QuantityFormat
     {
         var inverse = Math.Round(1 / factor);
         return factor < 1 && Math.Abs(inverse * factor - 1) < 1e-12 ? Math.Round(value * inverse, 10) : value / factor;
-    }
-
-    private static bool IsAccepted(ParameterInfo parameter, string text)
-    {
-        var unit = parameter.Unit!;
-        var parsed = QuantityText.Parse(parameter.Name, text, [.. unit.Suffixes.Select(suffix => suffix.Suffix)]);
-        var quantity = parsed.Value;
-        var factor = quantity.Unit is "" && unit.AllowsNoSuffix
-            ? 1
-            : unit.Suffixes.FirstOrDefault(suffix => suffix.Suffix == quantity.Unit).Factor;
-        if (parsed.Error is not null || factor == 0)
-        {
-            return false;
-        }
-
-        var value = quantity.ConvertBy(factor);
-        return value >= parameter.Low && value <= parameter.High;
     }
 
     private static string Duration(double seconds) => Math.Abs(seconds) switch

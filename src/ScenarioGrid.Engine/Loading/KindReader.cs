@@ -157,7 +157,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         var value = parameter.Default;
         if ((value < parameter.Low || value > parameter.High) && !(parameter.AllowsNone && value is Quantity.None))
         {
-            string Format(double bound) => QuantityFormat.Bound(parameter, bound);
+            string Format(double bound) => ParameterBound.Format(parameter, bound);
             var given = QuantityFormat.Text(value, parameter.Unit);
             keys.Problems.Add(map, "RANGE", $"the input files give {parameter.Name} the value {given}, but it "
                 + $"must be between {Format(parameter.Low)} and {Format(parameter.High)}; correct the files, or set "

@@ -336,8 +336,8 @@ public sealed partial class CampaignSchema
             return new() { ["type"] = "boolean", ["description"] = description, ["default"] = parameter.Default != 0 };
         }
 
-        var low = QuantityFormat.Bound(parameter, parameter.Low);
-        var high = QuantityFormat.Bound(parameter, parameter.High);
+        var low = ParameterBound.Format(parameter, parameter.Low);
+        var high = ParameterBound.Format(parameter, parameter.High);
         var orNone = parameter.AllowsNone ? ", or none" : "";
         var defaultText = parameter.IsDefaultFromData
             ? "from the input files"

@@ -36,7 +36,8 @@ namespace ScenarioGrid.Models.Attacks;
 /// purchase (bundled) or in the block after the hold, and the amount granted is known two ticks later. After the hold,
 /// the attacker collects the position gain and sells the tokens bought. If an exchange in the slot <c>perpetuals</c>
 /// opens positions at the oracle price, the attacker also opens the largest position that it allows and pays its fee
-/// twice. Positions also gain from the push's lasting impact on the market, but the plan does not count on that.
+/// twice. That position closes at the exchange's own oracle price, and earns nothing if its trading is then stopped.
+/// Positions also gain from the push's lasting impact on the market, but the plan does not count on that.
 /// </para>
 /// <para>
 /// A target below 1 pushes the price down, and the attacker collects exposure * (P - oracle price) on a short position.

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
@@ -371,7 +372,7 @@ internal static class KindPages
 
     /// <summary>Formats a value of a parameter.</summary>
     private static FormattedValue FormatBound(ParameterInfo parameter, double bound) =>
-        parameter.Unit is null ? Text("") : new FormattedValue(bound, QuantityFormat.Bound(parameter, bound));
+        parameter.Unit is null ? Text("") : new FormattedValue(bound, ParameterBound.Format(parameter, bound));
 
     private static FormattedValue Value(ParameterInfo parameter, double value) => parameter switch
     {

@@ -66,7 +66,13 @@ public sealed class ValueReader(DiagnosticBag problems)
         }
 
         var quantity = ReadQuantity(scalar, parameter.Name, parameter.Unit!, out suffix);
-        return quantity is { } value && ValidateRange(scalar, parameter, value, suffix) ? value : null;
+        if (quantity is not { } written)
+        {
+            return null;
+        }
+
+        var value = ParameterBound.Snap(parameter, written);
+        return ValidateRange(scalar, parameter, value, suffix) ? value : null;
     }
 
     /// <summary>Reads a quantity with one of the suffixes of its unit, and converts it to base units.</summary>
@@ -154,7 +160,7 @@ public sealed class ValueReader(DiagnosticBag problems)
         }
         else
         {
-            string Format(double bound) => QuantityFormat.Bound(parameter, bound, FormatBound(bound, unit, suffix));
+            string Format(double bound) => ParameterBound.Format(parameter, bound, FormatBound(bound, unit, suffix));
             problems.Add(scalar, "RANGE", $"{parameter.Name} is {scalar.Text}; it must be between "
                 + $"{Format(parameter.Low)} and {Format(parameter.High)}"
                 + (parameter.AllowsNone ? ", or none for no limit" : ""));

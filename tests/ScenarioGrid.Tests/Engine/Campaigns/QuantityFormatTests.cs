@@ -1,38 +1,10 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Campaigns;
 
 public class QuantityFormatTests
 {
-    /// <summary>The maximum of mtbf is 37,037.04 days, which four digits round up to 37,040.</summary>
-    [Theory]
-    [InlineData("99999d")]
-    [InlineData("0d")]
-    [InlineData("1s")]
-    public void The_bounds_that_an_error_names_are_accepted(string value)
-    {
-        static string Create(string mtbf) => $$"""
-            version: 1
-            campaign: bounds
-            paths: 8
-            scenario:
-              horizon: 1m
-              tick: 1s
-              instances:
-                rpc: {kind: service-pool, mtbf: {{mtbf}} }
-            """;
-
-        var problems = new DiagnosticBag();
-        CampaignFile.Read(Create(value), BuiltInComponents.Catalog, problems);
-        var bounds = problems.ToString().Trim().Split(" between ")[1].Split(" and ");
-        Assert.Equal(2, bounds.Length);
-        Assert.All(bounds, bound => TestCampaigns.Parse(Create(bound)));
-    }
-
     [Theory]
     [InlineData(0.83, "%", 0.01, "83 %")]
     [InlineData(0.83, "", 1, "83 %")]
