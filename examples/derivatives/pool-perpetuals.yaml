@@ -8,6 +8,8 @@ seed: 20220918
 paths: 96
 scenario:
   horizon: 7d
+  # At 12s and 64 paths, manipulation still pays at a cap of 4M USD and not at 2M USD. The providers' gain at 2M USD
+  # is then too small to be significant.
   tick: 1m
   instances:
     token: {kind: merton-jump-market, spot: 17 USD}
