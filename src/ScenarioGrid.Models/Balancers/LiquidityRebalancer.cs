@@ -55,7 +55,8 @@ namespace ScenarioGrid.Models.Balancers;
 [Component("liquidity-rebalancer", Family.Balancers)]
 [MaxCount("venues", MaxVenues)]
 [Slot("bridge", "Bridge that carries the liquidity, which shares its limits, queue, pauses, fee and shortfall.")]
-[Slot("venues", "Venues between which liquidity is moved. One that is closed neither gives nor receives any.")]
+[Slot("venues", "Venues between which liquidity is moved. One that is closed neither gives nor receives any. It moves "
+    + "as a dollar value, so pools of different tokens exchange it without a swap.")]
 [MainParameters("target", "band", "delay", "cost", "speed", "minShare", "outflowRate", "demandHalfLife")]
 [MainMeasures("imbalance", "movingCost", "inFlight")]
 public sealed class LiquidityRebalancer(LiquidityRebalancer.Parameters p) : Component

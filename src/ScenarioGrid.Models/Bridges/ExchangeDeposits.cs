@@ -54,7 +54,7 @@ namespace ScenarioGrid.Models.Bridges;
 ///     confirmations: 6 blocks, depositLimit: 10M USD}
 /// </code></example>
 [Component("exchange-deposits", Family.Bridges)]
-[Slot("chain", "Chain on which deposits arrive and can be reorganised.")]
+[Slot("chain", "Chain on which deposits arrive. Its halts and delays hold them up, and its reorgs can reverse them.")]
 [DefiningMechanism("the crediting of a limited amount after confirmations", "confirmations", "depositLimit")]
 [MainParameters(
     "confirmations", "depositLimit", "inflow", "depositSize", "doubleSpends", "detectionTime", "pauseTime",

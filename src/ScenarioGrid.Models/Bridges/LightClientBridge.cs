@@ -36,7 +36,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// </code></example>
 [Component("light-client-bridge", Family.Bridges)]
 [Protocol("IBC", Scope = "Generic model of a bridge that trusts the validators of the source chain.")]
-[Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
+[Slot("council", "Council that can freeze a fraudulent claim during its delay, but not the exploit of a bug. A thief "
+    + "with its keys upgrades the contracts and takes everything.")]
 [Slot("prover", "Provers whose queue delays transfers, whose cost the bridge pays, and whose flaws allow a theft.")]
 [Slot("stake", "Validators of the source chain, who rob the bridge if they are corrupt. Their outages delay transfers "
     + "only through a chain that names them.")]

@@ -9,8 +9,17 @@ internal sealed class SecuresItsRollupAttribute : ConsistencyRuleAttribute
 
     public override IEnumerable<(string Key, string Message)> Check(IWiredInstance instance)
     {
-        if (instance.GetTargets(Rollup) is [var rollup] && rollup.GetTargets("chain") is [var chain]
-            && ParentChain.FindStake(rollup)?.Name != instance.Name)
+        if (instance.GetTargets(Rollup) is not [var rollup])
+        {
+            yield break;
+        }
+
+        if (rollup.Kind.Stage != Stage.Rollup)
+        {
+            yield return (Rollup, $"'{rollup.Name}' is no rollup, so the validators' theft would not reach it; add its "
+                + "value to securedValue instead");
+        }
+        else if (rollup.GetTargets("chain") is [var chain] && ParentChain.FindStake(rollup)?.Name != instance.Name)
         {
             yield return (Rollup, $"'{rollup.Name}' settles on {chain.Name}, which these validators do not secure; "
                 + $"make {chain.Name} a proof-of-stake-chain with 'stake: {instance.Name}', or remove the rollup here");

@@ -41,7 +41,8 @@ namespace ScenarioGrid.Models.Rollups;
 [Component("optimistic-rollup", Family.Rollups)]
 [Protocol(
     "Arbitrum", "Optimism", "OP Stack", "Base", Scope = "Generic model. Set the chain's own window, bonds and delays.")]
-[Slot("council", "Council that can intervene against a theft, and whose keys can upgrade the contracts.")]
+[Slot("council", "Council that can freeze a fraudulent claim during its delay, but not the exploit of a bug. A thief "
+    + "with its keys upgrades the contracts and takes everything.")]
 [Slot("prover", "Provers whose queue delays withdrawals, whose cost the rollup pays, and whose flaws allow a theft.")]
 [Slot("chain", "Parent chain on which the rollup settles. Its halts, finality, queue and gas price reach the rollup, "
     + "as does a theft by its validators or from a parent rollup. Its reorganisations do not.")]

@@ -77,7 +77,7 @@ namespace ScenarioGrid.Models.Staking;
 /// </code></example>
 [Component("validator-stake", Family.Staking)]
 [Slot("market", "Market of the staked token. A fall causes exits and lowers the cost of an attack. Exits sell there.")]
-[Slot("restaking", "Restaked services, which add to the yield and to the value that validators can steal.")]
+[Slot("restaking", "Restaked services, which add to the yield, and which corrupt validators rob too.")]
 [Slot("rollup", "Rollup that settles on the chain, and adds to the value secured. Corrupt validators rob every rollup "
     + "on their chain, so add the value of any others to securedValue.", IsClient = true)]
 [SecuresItsRollup]

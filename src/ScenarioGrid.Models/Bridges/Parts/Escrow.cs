@@ -171,7 +171,8 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
 /// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
 /// </remarks>
 [Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers. Its gas price does not.")]
-[Slot("market", "Market of the locked asset, not of the bridged token. Without it, the bridge locks dollars.")]
+[Slot("market", "Market of the locked asset, not of the bridged token. Its price moves the value locked and the claims "
+    + "alike, so a crash does not lower the backing. Without it, the bridge locks dollars.")]
 [Slot("rollup", "Source rollup, for whose finality transfers wait. Its thefts do not reach the bridge's escrow. To "
     + "follow them, name the rollup as the bridge of a peg-market.")]
 public sealed class Escrow(EscrowParameters p) : Part
