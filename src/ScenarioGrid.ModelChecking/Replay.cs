@@ -15,7 +15,7 @@ namespace ScenarioGrid.ModelChecking;
 /// <code>
 /// replay:
 ///   step: 1h                         simulated time between consecutive steps of the trace
-///   actions: {price-falls: {shock: price-jump, market: eth, size: -25 %}}
+///   actions: {price-falls: {shock: price-jump, market: eth, size: -25 %, fall: 40m}}
 ///   campaign: {...}                  the campaign, without a stress schedule
 /// </code>
 /// An attack is scheduled only once, at the first occurrence of its action. The model's constants and the actions that

@@ -20,7 +20,7 @@ scenario:
     lend-a: {debt: 10M USD, supplyCap: 40M USD}
     lend-b: {debt: 20M USD, supplyCap: 80M USD}
   stress:
-    - {name: crash, at: 10m, shock: price-jump, market: eth, size: -35 %, recovery: 24h}
+    - {name: crash, at: 10m, shock: price-jump, market: eth, size: -35 %, fall: 40m, recovery: 24h}
     - {name: flight, at: 10m, shock: liquidity-flight, venue: pool-*, fraction: 50 %}
 measures:
   loss: lend-*.badDebt

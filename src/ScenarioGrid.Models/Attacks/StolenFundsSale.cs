@@ -19,12 +19,13 @@ namespace ScenarioGrid.Models.Attacks;
 /// frozen        = available * (1 - exp(-h / freezeTime))         from the tick in which the theft is stopped
 /// held          = available + tokens in open orders
 /// total taken   = sold + posted + held + frozen
-/// profit        = (proceeds + loans) * (1 - laundering)
+/// emptied       = 0 until the bridge has lost 90 % of its backing, rising to 1 as it loses the rest
+/// profit        = (proceeds + loans + emptied * value taken) * (1 - laundering)
 /// lenderLoss    = sum over the lenders of max(loans - posted * F, 0)
 /// liquidityLoss = max(proceeds - sold * F, 0)
 /// passed on     = the part of these two losses that is due to the bridge's shortfall
-/// valueStolen   = value taken, plus what is passed on if the attacker also empties the escrow
-/// holderLoss    = min(value taken * diluted backing per token, valueStolen - passed on)
+/// valueStolen   = value taken + emptied * passed on
+/// holderLoss    = max(valueStolen - passed on, 0)
 /// victimLoss    = lenderLoss + liquidityLoss + holderLoss
 /// </code>
 /// <para>
@@ -38,9 +39,15 @@ namespace ScenarioGrid.Models.Attacks;
 /// par value at the time of each sale or loan.
 /// </para>
 /// <para>
-/// An order is filled in the tick of the theft at the earliest. The attacker is assumed to trade ahead of other sellers
-/// at the same venue, and not to wait for a better price. The sale needs no capital and cannot make a loss, so maxLoss
-/// and rational matter only if laundering takes all proceeds.
+/// While the wrapped token trades more than 2 % above F, its venues need at least a day to refill. Their depth decides
+/// the attacker's cash and the division of the loss. The victims lose at least the value taken, because the attacker
+/// could have withdrawn that much of the locked asset instead.
+/// </para>
+/// <para>
+/// The locked asset is sold from the tick of the theft. The wrapped token is sold from the next tick, in which the
+/// venues stop refilling. The attacker is assumed to trade ahead of other sellers at the same venue, and not to wait
+/// for a better price. The sale needs no capital and cannot make a loss, so maxLoss and rational matter only if
+/// laundering takes all proceeds.
 /// </para>
 /// <para>Source: post-mortems of Ronin, Wormhole and Nomad. The equations are derived for this model.</para>
 /// </remarks>
@@ -134,9 +141,6 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Value of the token's true backing, or 0 if it is not pegged.</summary>
     public Lane<UsdPerToken> FairPrice { get; } = Lane.Input<UsdPerToken>("market.fairPrice?", fallback: 0);
 
-    /// <summary>Backing that the earlier holders have lost per dollar stolen.</summary>
-    public Lane<Fraction> HolderLossShare { get; } = Lane.Input<Fraction>("market.holderLossShare?", fallback: 1);
-
     /// <summary>Share of the bridge's thefts that this attacker received as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Push<Fraction>("market.dilutingShare?");
 
@@ -170,6 +174,9 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>Proceeds of the sales so far.</summary>
     public Lane<Usd> TotalProceeds { get; } = Lane.State<Usd>();
 
+    /// <summary>Loans received so far.</summary>
+    public Lane<Usd> TotalLoans { get; } = Lane.State<Usd>();
+
     /// <summary>Tokens stolen in the tick.</summary>
     [Inflow("base")] [Bounds(0)] public Lane<Token> Taken { get; } = Lane.Output<Token>(0, Aggregation.Total);
 
@@ -195,8 +202,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [Bounds(0, 1)] public Lane<Fraction> Impact { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     /// <summary>
-    /// Cumulative proceeds net of laundering costs. The cost of stealing the keys is reported by the key compromise
-    /// attack.
+    /// Proceeds, loans and any escrow that the attacker has emptied, net of laundering costs. The cost of stealing the
+    /// keys is reported by the key compromise attack.
     /// </summary>
     [Bounds(0)] public Lane<Usd> Profit { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -225,8 +232,9 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     [HasExposure] [Bounds(0)] public Lane<Usd> LiquidityLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>
-    /// Backing that the earlier holders lost, before insurance and at the prices of the thefts. Holders
-    /// who have borrowed against their tokens can pass a part of it on to lenders as bad debt.
+    /// Part of valueStolen that lenders and buyers do not bear, before insurance and at the prices of the thefts.
+    /// Holders include pools that held the token. Those who have borrowed against it can pass a part of their loss on
+    /// to lenders as bad debt.
     /// </summary>
     [DisplayName("loss of holders")] [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> HolderLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -262,6 +270,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     {
         Act(tick, i);
         AttributeLosses(i);
+        Profit[i] = (TotalProceeds[i] + TotalLoans[i] + EmptiedShare[i] * TotalStolen[i]) * (1 - p.Laundering);
+        Success[i] = Profit[i] > 0;
         if (tick.IsLast)
         {
             AttackHorizon.BlockIfUnfinished(this, i, IsUnfinished(tick, i));
@@ -271,8 +281,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void Act(in Tick tick, int i)
     {
         CollectStolenTokens(tick, i);
-        Profit[i] += LenderOffers.Receive(i) * (1 - p.Laundering);
-        Success[i] = Profit[i] > 0;
+        TotalLoans[i] += LenderOffers.Receive(i);
         if ((Held[i] > 0).None)
         {
             LenderOffers.Renew(i);
@@ -287,19 +296,19 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         (Sold[i], Proceeds[i], _) = Sales.Settle(i);
         Held[i] -= Sold[i];
         Shortfall[i] = Sold[i] * MarketPrice[i] - Proceeds[i];
-        Profit[i] += Proceeds[i] * (1 - p.Laundering);
-        Success[i] = Profit[i] > 0;
 
         var inflow = Vec.Min(Taken[i], TakenBefore[i] * (tick.Seconds / tick.PreviousSeconds));
         Borrow(tick, i, inflow);
 
+        // The venues react to a new theft one tick later, and would refill at their usual speed until then.
+        var waits = IsWrapped(i) & (Taken[i] > 0) & (TakenBefore[i] <= 0);
         var limit = GetSaleLimits(tick, i, minYield: 0).WholeTick;
-        var wanted = Vec.Min(limit, Available(i));
+        var wanted = Vec.Where(!waits, Vec.Min(limit, Available(i)));
         var share = Vec.Select(TargetIsDraining[i] & (inflow > 0), 1, wanted / Vec.Max(limit, 1e-12));
         var order = Sales.SendOver(tick, i, wanted, share * tick.Seconds);
         Impact[i] = Vec.Where(order > 0, Vec.Clamp(1 - Sales.PriceMove(i), 0, 1));
 
-        var newlyFrozen = Vec.Where(!TargetIsDraining[i], Available(i) * _frozenShare);
+        var newlyFrozen = Vec.Where(!TargetIsDraining[i] & !waits, Available(i) * _frozenShare);
         Held[i] -= newlyFrozen;
         Frozen[i] += newlyFrozen;
 
@@ -370,7 +379,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
         // Losses from a crash or a wrong oracle are no part of the theft, so they do not relieve the holders.
         var passedOn = GetCounterpartyLoss(DilutedBacking[i], i) - GetCounterpartyLoss(backing: 1, i);
         ValueStolen[i] = TotalStolen[i] + EmptiedShare[i] * passedOn;
-        HolderLoss[i] = Vec.Min(TotalStolen[i] * HolderLossShare[i], Vec.Max(ValueStolen[i] - passedOn, 0));
+        HolderLoss[i] = Vec.Max(ValueStolen[i] - passedOn, 0);
         VictimLoss[i] = LenderLoss[i] + LiquidityLoss[i] + HolderLoss[i];
     }
 
@@ -386,8 +395,11 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private Vec GetParPrice(int i) => Vec.Select(IsWrapped(i), ParPrice[i], MarketPrice[i]);
 
     /// <summary>Returns the paths on which the first theft came too late for a sale or a loan to pay.</summary>
-    private Mask IsUnfinished(in Tick tick, int i) =>
-        Attempted[i] & (FirstTheftTick[i] + StrategicDefault.DelayTicks >= tick.Count);
+    private Mask IsUnfinished(in Tick tick, int i)
+    {
+        var firstSaleTick = FirstTheftTick[i] + IsWrapped(i).ToIndicator();
+        return Attempted[i] & (firstSaleTick + StrategicDefault.DelayTicks >= tick.Count);
+    }
 
     private Vec Available(int i) => Vec.Max(Held[i] - Sales.Open[i], 0);
 

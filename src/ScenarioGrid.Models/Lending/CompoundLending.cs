@@ -37,7 +37,8 @@ namespace ScenarioGrid.Models.Lending;
 /// <para>
 /// The insurance fund represents the initial reserves. Absorbing an account costs gas but needs no capital. Keepers
 /// absorb a position if its market value exceeds its store front price by more than the gas cost. Comet does not check
-/// the age of a price.
+/// the age of a price. An account is absorbed whole. Block space is a rate, so a full block can end within a position
+/// of a synthetic cohort or a merged row, whose rest follows in the next block.
 /// </para>
 /// <para>
 /// The defaults are for WETH. The descriptions of borrowFactor, liquidationThreshold and liquidationFactor give the

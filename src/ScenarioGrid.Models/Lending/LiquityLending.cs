@@ -15,7 +15,8 @@ namespace ScenarioGrid.Models.Lending;
 /// <code>
 /// total ratio         TCR = total collateral * P / total debt
 /// liquidated if       C * P &lt; minimumRatio * D
-/// or in recovery if   C * P &lt; min(TCR, criticalRatio) * D
+/// or in recovery if   C * P &lt; min(TCR, criticalRatio) * D and D &lt;= S
+/// collateral seized   min(C, minimumRatio * D / P)
 /// coins burned        min(D, S)
 /// depositors' loss    max(coins burned - collateral received * M, 0)
 /// coin price          d ln(c) = -coinReversion * ln(c) * dt + coinVolatility * dW
@@ -26,22 +27,26 @@ namespace ScenarioGrid.Models.Lending;
 /// fee on a new loan   min(feeFloor + baseRate, maxBorrowingFee), or 0 in recovery mode
 /// </code>
 /// <para>
-/// A liquidator receives gasShare of the collateral and the gas compensation. The stability pool burns coins to offset
-/// the debt and receives the matching collateral, of which its depositors sell a share. Any remaining debt and
+/// A liquidator receives gasShare of the seized collateral and the gas compensation. The stability pool burns coins to
+/// offset the debt and receives the matching collateral, of which its depositors sell a share. Any remaining debt and
 /// collateral are redistributed to all other positions in proportion to their collateral, so positions become fewer and
 /// larger. The last position is never liquidated.
 /// </para>
 /// <para>
-/// The system is in recovery mode while TCR is below criticalRatio. Positions above minimumRatio are then liquidated
-/// only against the pool, which receives collateral worth at most minimumRatio * D. The owner keeps the rest. Positions
-/// whose collateral is worth no more than their debt bypass the pool and are redistributed in full.
+/// The system is in recovery mode while TCR is below criticalRatio. A position above minimumRatio is then liquidated
+/// only if the pool can offset its whole debt, and its owner keeps the collateral that is not seized. Positions whose
+/// collateral is worth no more than their debt bypass the pool and are redistributed in full.
+/// </para>
+/// <para>
+/// A position is liquidated whole or not at all. A synthetic cohort or a merged row counts as a whole number of equal
+/// positions, which is an approximation. Block space is a rate, so a full block can end within one of them.
 /// </para>
 /// <para>
 /// Keepers act in rounds, at most one per block. Redistribution and the total ratio take effect in the next round.
 /// </para>
 /// <para>
 /// A redemption exchanges each coin for 1 / P tokens. It starts with the lowest collateral ratio and stops when the
-/// rising fee removes the profit.
+/// rising fee removes the profit. It may leave a position below the contract's minimum debt.
 /// </para>
 /// <para>
 /// Cash is the remaining capacity to mint coins. Borrowing fees are minted in addition and paid to stakers, who hold
@@ -453,21 +458,21 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     {
         var value = position.Collateral * context.Price;
         var isBelowMinimum = value * (1 / p.MinimumRatio) < position.Debt;
-        var collateralPerPosition = position.Collateral * context.MarketPrice / position.Debt * position.Size;
-        var reward = p.GasCompensation + collateralPerPosition * p.GasShare;
+        var seizable = Vec.Select(isBelowMinimum, position.Collateral, position.Debt * p.MinimumRatio / context.Price);
+        seizable = Vec.Min(seizable, position.Collateral);
+        var seizableValuePerPosition = seizable * context.MarketPrice / position.Debt * position.Size;
+        var reward = p.GasCompensation + seizableValuePerPosition * p.GasShare;
         var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost);
-        var share = Vec.Where(allowed,
-            Vec.Min(context.ShareWithinBlockCapacity(position), ShareExceptLastPosition(pool, position)));
+        var share = GetClosableShare(context, pool, position);
+        share = Vec.Where(allowed, Vec.Select(isBelowMinimum, share, Vec.Min(share, GetCoveredShare(pool, position))));
 
-        // Positions above the minimum ratio are liquidated only to the extent that the pool can offset them.
-        share = Vec.Select(isBelowMinimum, share, Vec.Where(share > 0, Vec.Min(share, pool.Coins / position.Debt)));
         var bypassesPool = (context.RecoveryRatio > 0) & (value <= position.Debt);
-        var (closedDebt, seized) = context.Seize(ref position, share);
+        var (closedDebt, collateral) = context.Seize(ref position, share);
+        var seized = share * seizable;
+        var claim = collateral - seized;
         var forKeeper = seized * p.GasShare;
         var burned = Vec.Where(!bypassesPool, Vec.Min(closedDebt, pool.Coins));
-        var surplus = Vec.Max(seized - forKeeper - closedDebt * p.MinimumRatio / context.Price, 0);
-        var claim = Vec.Where(!isBelowMinimum, surplus);
-        var toPool = (seized - forKeeper - claim) * Vec.Where(closedDebt > 0, burned / closedDebt);
+        var toPool = (seized - forKeeper) * Vec.Where(closedDebt > 0, burned / closedDebt);
         context.Sold += forKeeper;
         context.Absorbed += burned;
         pool.Lost += Vec.Max(burned - toPool * context.MarketPrice, 0);
@@ -478,19 +483,34 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         pool.Redistributed += closedDebt - burned;
     }
 
-    /// <summary>Returns the share of a cohort that can be liquidated without closing the last position.</summary>
-    private Vec ShareExceptLastPosition(in StabilityPoolTotals pool, in Position position)
+    /// <summary>Returns the share of a cohort that consists of whole positions which the pool can offset.</summary>
+    private static Vec GetCoveredShare(in StabilityPoolTotals pool, in Position position)
     {
+        const double RoundingError = 1e-9;
+        var positions = Vec.Max(Vec.Floor(position.Debt / position.Size + 0.5), 1);
+        var share = pool.Coins / position.Debt;
+        return Vec.Min(Vec.Floor(share * positions + RoundingError) / positions, share);
+    }
+
+    /// <summary>Returns the share of a cohort that fits into the block and does not close the last position.</summary>
+    private Vec GetClosableShare(in LiquidationContext context, in StabilityPoolTotals pool, in Position position)
+    {
+        var withinBlock = context.ShareWithinBlockCapacity(position);
         var remainingDebt = pool.Debt - pool.Burned - pool.Redistributed;
+        var otherDebt = remainingDebt - position.Debt;
         if (Loans.Borrowers.HasBook)
         {
             // The margin exceeds the rounding error of the total debt.
-            var hasOthers = remainingDebt - position.Debt > 1e-10 * Loans.InitialDebt;
-            return Vec.Select(hasOthers, 1, Vec.Max(1 - position.Size / position.Debt, 0));
+            var hasOthers = otherDebt > 1e-10 * Loans.InitialDebt;
+            return Vec.Min(withinBlock, Vec.Select(hasOthers, 1, Vec.Max(1 - position.Size / position.Debt, 0)));
         }
 
         // Positions are indivisible, so a remaining debt of less than 1.5 positions counts as the last position.
-        return Vec.Where(remainingDebt > 1.5 * pool.PositionSize, (remainingDebt - pool.PositionSize) / position.Debt);
+        var exceptLast =
+            Vec.Where(remainingDebt > 1.5 * pool.PositionSize, (remainingDebt - pool.PositionSize) / position.Debt);
+        var isWhale = position.Size > pool.PositionSize;
+        var whaleShare = ((withinBlock > 0) & (otherDebt > 0.5 * pool.PositionSize)).ToIndicator();
+        return Vec.Select(isWhale, whaleShare, Vec.Min(withinBlock, exceptLast));
     }
 
     /// <summary>

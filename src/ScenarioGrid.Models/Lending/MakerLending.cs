@@ -23,6 +23,10 @@ namespace ScenarioGrid.Models.Lending;
 /// then by minting governance tokens at a stressed price. The stablecoin's holders bear the rest.
 /// </para>
 /// <para>
+/// As in the contracts, a vault that does not fit into the hole is liquidated in part. Maker's minimum debt (dust) is
+/// not modelled, so a partial liquidation or purchase can leave a smaller remainder than the contracts allow.
+/// </para>
+/// <para>
 /// At the end of the run, bad debt includes the expected loss from finishing the open auctions and from auctioning all
 /// unsafe vaults, at the final prices and depth. Keepers that are late or refuse a vault only postpone that loss.
 /// </para>

@@ -274,9 +274,6 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Share of the bridge's shortfall since the start that circulates as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Inbox<Fraction>();
 
-    /// <summary>Backing that the earlier holders have lost per dollar stolen from the bridge.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> HolderLossShare { get; } = Lane.Output<Fraction>(1);
-
     /// <summary>Par value of a token.</summary>
     [Bounds(0)] public Lane<UsdPerToken> ParPrice { get; } = Lane.Output<UsdPerToken>(p.Par);
 
@@ -410,16 +407,6 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         ParPrice[i] = par;
         DilutedBacking[i] = ComputeDilutedBacking(i, trueBacking);
         FairPrice[i] = par * shift * (SupportRatio[i] * DilutedBacking[i]);
-        HolderLossShare[i] = ComputeHolderLossShare(i, trueBacking);
-    }
-
-    /// <summary>Returns the holders' loss per dollar stolen. A minted token takes only its share of backing.</summary>
-    private Vec ComputeHolderLossShare(int i, Vec bridgeBacking)
-    {
-        var (total, unbacked) = GetShortfall(i, bridgeBacking);
-        var initial = GetShortfall(i, InitialBridgeBacking[i]).Total;
-        var mintedShare = Vec.Where(unbacked > 0, unbacked / (total - initial));
-        return (1 - initial * mintedShare) / (1 + unbacked);
     }
 
     /// <summary>

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A sharp fall or rise of the price, which is permanent unless a recovery is stated.</summary>
+/// <summary>A fall or rise of the price. It is instant and permanent unless fall and recovery are stated.</summary>
 /// <remarks>
 /// <para>t is the time since the onset:</para>
 /// <code>
@@ -10,8 +10,8 @@ namespace ScenarioGrid.Models.Shocks;
 /// logShift(t) = severity * ln(1 + size) * 2^(-(t - fall)/recovery)   afterwards (permanent if recovery is 0)
 /// </code>
 /// <para>
-/// Source of the default: on 10 October 2025, from 20:50 to 21:30 UTC, ETH fell by 12 to 16 %, BTC by 12 to 14 %, SOL
-/// by 31 % and smaller tokens by 70 to 90 %.
+/// Source of the default size: on 10 October 2025, from 20:50 to 21:30 UTC, ETH fell by 12 to 16 %, BTC by 12 to 14 %,
+/// SOL by 31 % and smaller tokens by 70 to 90 %.
 /// </para>
 /// </remarks>
 /// <example><code>
@@ -39,10 +39,12 @@ public sealed class PriceJump(PriceJump.Parameters p) : Shock
         [Sourced("ETH, 10 October 2025", IsEstimate = true)]
         [Bounds(-0.999, 100)] public Quantity<Fraction> Size { get; init; } = new(-0.16);
 
-        /// <summary>Time from the onset to the extreme of the move. 0 means an instantaneous jump.</summary>
+        /// <summary>
+        /// Time from the onset to the extreme of the move. 0 means an instantaneous jump. A longer time lets keepers
+        /// liquidate on the way down.
+        /// </summary>
         [DisplayName("time to the extreme", Zero = "instant")]
-        [Sourced("ETH, 10 October 2025", IsEstimate = true)]
-        [Bounds(0, 31_536_000)] public Quantity<Second> Fall { get; init; } = new(2400);
+        [Bounds(0, 31_536_000)] public Quantity<Second> Fall { get; init; } = new(0);
 
         /// <summary>Half-life of the recovery of the log price. 0 makes the move permanent.</summary>
         [DisplayName("recovery", Zero = "never")]

@@ -27,7 +27,8 @@ namespace ScenarioGrid.Models.Venues;
 /// There is no liquidity beyond the last row of a table, or beyond 50 % without one. The rest of an order is returned
 /// and reported in <c>unfilled</c>. When the price falls, the depth keeps its size in tokens and loses dollar value.
 /// Buy and sell orders are not matched with each other. A tick of many blocks applies these equations to each of them
-/// (see <see cref="OrderSchedule"/>).
+/// (see <see cref="OrderSchedule"/>). While a token trades above its backing after a theft from its bridge,
+/// refillHalfLife is at least a day (see <see cref="VenuePorts"/>).
 /// </para>
 /// <para>
 /// The spot price is the market price, moved by the consumed depth after the tick's refill. It never leaves the range
@@ -56,6 +57,7 @@ public sealed class AggregatorVenue : Venue
     private readonly DepthCurve _bids;
     private readonly DepthCurve _asks;
     private double _shareStillConsumed;
+    private double _shareStillConsumedWithoutBuyers;
 
     public AggregatorVenue(Parameters p)
         : base(new VenuePorts(isLadder: true))
@@ -190,13 +192,17 @@ public sealed class AggregatorVenue : Venue
         VenuePorts.InitialDepth[i] = 0.5 * depth;
     }
 
-    protected override void BeginTick(in Tick tick) =>
+    protected override void BeginTick(in Tick tick)
+    {
         _shareStillConsumed = Decay.Remaining(tick.Seconds, _p.RefillHalfLife);
+        _shareStillConsumedWithoutBuyers =
+            Decay.Remaining(tick.Seconds, Math.Max(_p.RefillHalfLife, VenuePorts.RecoveryWithoutBuyers));
+    }
 
     protected override void Quote(in Tick tick, int i)
     {
         VenuePorts.IsUp[i] = VenuePorts.IsOpen(i);
-        VenuePorts.PublishHalfLife(i, _p.RefillHalfLife.Value);
+        VenuePorts.PublishHalfLife(i, VenuePorts.GetRecoveryTime(i, _p.RefillHalfLife.Value));
         var baseBefore = VenuePorts.ReserveBase[i];
         var quoteBefore = VenuePorts.ReserveQuote[i];
         Publish(i, GetScale(i));
@@ -215,7 +221,8 @@ public sealed class AggregatorVenue : Venue
         var flows = ExecuteOrders(i, scale, recovery);
 
         // The orders have been followed to the last block, whose recovery is still to come.
-        var stillConsumed = Vec.Select(recovery.LaterBlocks > 0, 1 - recovery.Share, _shareStillConsumed);
+        var afterTick = Vec.Select(VenuePorts.LacksBuyers(i), _shareStillConsumedWithoutBuyers, _shareStillConsumed);
+        var stillConsumed = Vec.Select(recovery.LaterBlocks > 0, 1 - recovery.Share, afterTick);
         ConsumedBids[i] *= stillConsumed;
         ConsumedAsks[i] *= stillConsumed;
         if ((consumedBefore + ConsumedBids[i] + ConsumedAsks[i] > 0).Any)

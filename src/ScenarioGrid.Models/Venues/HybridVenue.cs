@@ -1,4 +1,5 @@
 using ScenarioGrid.Models.Formulas.Amm;
+using ScenarioGrid.Models.Parts.Time;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Venues.Parts;
 
@@ -29,7 +30,8 @@ namespace ScenarioGrid.Models.Venues;
 /// <para>
 /// Arbitrageurs move the pool to within its fee of the market price if the profit covers the gas cost. When shocks or
 /// regimes change the liquidity multiplier by some factor, x, y, a and b are multiplied by that factor to the power of
-/// ammLiquidityElasticity.
+/// ammLiquidityElasticity. While a token trades above its backing after a theft from its bridge, arbitrageurs buy it
+/// from the pool only with a half-life of a day (see <see cref="VenuePorts"/>).
 /// </para>
 /// <para>
 /// With ammQuoting: orders, the pool trades only through posted orders (see <c>PostedOrders</c>). It posts ammOrders
@@ -65,6 +67,7 @@ namespace ScenarioGrid.Models.Venues;
 public sealed class HybridVenue : Venue
 {
     private readonly Parameters _p;
+    private double _shareBoughtWithoutBuyers;
 
     public HybridVenue(Parameters p)
         : base(new VenuePorts(isLadder: true))
@@ -237,7 +240,11 @@ public sealed class HybridVenue : Venue
         ClosePool(i);
     }
 
-    protected override void BeginTick(in Tick tick) => OrderBook.Begin(tick);
+    protected override void BeginTick(in Tick tick)
+    {
+        OrderBook.Begin(tick);
+        _shareBoughtWithoutBuyers = 1 - Decay.Remaining(tick.Seconds, VenuePorts.RecoveryWithoutBuyers);
+    }
 
     protected override void Quote(in Tick tick, int i)
     {
@@ -247,7 +254,7 @@ public sealed class HybridVenue : Venue
         {
             OrderBook.Uncross(i);
             ScaleLiquidity(i);
-            Arbitrage(i);
+            Arbitrage(i, _shareBoughtWithoutBuyers);
         }
 
         OrderBook.Quote(i);
@@ -265,7 +272,7 @@ public sealed class HybridVenue : Venue
         if (OrderBook.Pool.Exists)
         {
             OrderBook.Uncross(i);
-            Arbitrage(i);
+            Arbitrage(i, shareBoughtWithoutBuyers: 0);
         }
 
         OrderBook.Close(tick, i);
@@ -350,7 +357,9 @@ public sealed class HybridVenue : Venue
     /// Moves the pool to the market price, or takes the posted orders that the market price has moved through, if the
     /// profit covers the gas cost.
     /// </summary>
-    private void Arbitrage(int i)
+    /// <param name="i">Index of the vector of paths.</param>
+    /// <param name="shareBoughtWithoutBuyers">Share of a purchase that is made while the token lacks buyers.</param>
+    private void Arbitrage(int i, double shareBoughtWithoutBuyers)
     {
         ref var pool = ref OrderBook.Pool;
         var fair = VenuePorts.MarketPrice[i];
@@ -370,6 +379,17 @@ public sealed class HybridVenue : Venue
         var loss = (baseOut - baseNet) * fair + (quoteOut - quoteNet);
         var fee = (baseNet * fair + quoteNet) * (pool.InverseGamma - 1);
         var acts = isMispriced & (loss - fee > GasCost.Compute(i, _p.ArbitrageGas));
+        var isSlowed = VenuePorts.LacksBuyers(i) & (quoteNet > 0);
+        if (isSlowed.Any)
+        {
+            // The whole trade has been compared with the gas cost, so that the refill does not depend on the tick.
+            quoteNet *= Vec.Select(isSlowed, shareBoughtWithoutBuyers, 1);
+            baseOut = Vec.Min(pool.Output(isBaseIn: false, quoteNet), pool.Base);
+            loss = (baseOut - baseNet) * fair + (quoteOut - quoteNet);
+            fee = (baseNet * fair + quoteNet) * (pool.InverseGamma - 1);
+            acts &= baseNet + quoteNet > 0;
+        }
+
         var newBase = pool.ReserveAfterPayout(isBase: true, ref baseOut, pool.Y + quoteNet) + baseNet;
         var newQuote = pool.ReserveAfterPayout(isBase: false, ref quoteOut, pool.X + baseNet) + quoteNet;
         pool.Base = Vec.Select(acts, newBase, pool.Base);

@@ -34,7 +34,7 @@ internal static class CampaignKeywords
         new("scenario.correlations", "Correlations between the returns of markets. A longer list means all its pairs.",
             "- {between: [eth, btc], correlation: 0.8}"),
         new("scenario.stress", "The stress schedule: shocks, attacks and crises, with their start times.",
-            "- {at: 1h, shock: price-jump, market: eth, size: -30 %}"),
+            "- {at: 1h, shock: price-jump, market: eth, size: -30 %, fall: 40m}"),
         new("scenario.stress.fixed", "Tactics of an attack that keep their values and are not searched. Use all to "
             + "replay an incident.", "fixed: [at, holdTime]"),
         new("scenario.cases", "Named cases, each with the stress entries that occur only in it. A limit, an objective "

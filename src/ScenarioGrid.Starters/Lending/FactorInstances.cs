@@ -44,21 +44,11 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         imported is not null && imported.VenuePrices.TryGetValue(factor.Name, out var price) ? price : null;
 
     /// <summary>The measured depth at 2 % on Ethereum, which is known for the major tokens only.</summary>
-    private double? MajorDepth => factor.Name.ToUpperInvariant() switch
+    private double? MajorDepth => factor switch
     {
-        _ when factor.PegTarget is not null => null,
-        "ETH" or "WETH" => EtherDepth,
-        "BTC" or "WBTC" => BitcoinDepth,
+        { IsEther: true } => EtherDepth,
+        { IsBitcoin: true } => BitcoinDepth,
         _ => null,
-    };
-
-    public bool IsLongTail => AssetClass == "long-tail";
-
-    private string AssetClass => factor switch
-    {
-        _ when factor.AppearsPegged => "pegged",
-        _ when MajorDepth is not null => "major",
-        _ => "long-tail",
     };
 
     /// <summary>Returns the lines of the instances, after an empty line.</summary>
@@ -106,8 +96,8 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
             yield break;
         }
 
-        settings.AddRange([$"assetClass: {AssetClass}", .. further]);
-        var needsImpact = AssetClass == "pegged" && !factor.FittedKeys.Any(key => key is "impactDepth" or "feedback");
+        settings.AddRange([$"assetClass: {factor.AssetClass}", .. further]);
+        var needsImpact = factor.AppearsPegged && !factor.FittedKeys.Any(key => key is "impactDepth" or "feedback");
         if (needsImpact && FactorNames.IsStakedEther(factor.Name))
         {
             settings.Add($"impactDepth: {Dollars(StakedEtherImpactTokens * factor.Price)}");

@@ -215,9 +215,13 @@ public sealed class StarterCampaign
         var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
         var reversed = Array.FindAll(shocks, s => s.CanHarmDrawnInReverse(_book, _factors, _exposure.DefaultLimit));
         var discounts = StarterShock.ListDiscountCases(shocks).Select(settings => $"    - {FlowMap(settings)}");
-        string[] cases = [.. discounts, .. FormatDraws(shocks, reversed)];
+        var (flashCrashes, flashLabels) = StarterShock.ListFlashCrashes(shocks, opposite.Contains);
+        var flashCases = FormatSection(FlashCrash.Comment, flashCrashes.ConvertAll(c => $"    - {FlowMap(c)}"));
+        string[] cases = [.. discounts, .. FormatDraws(shocks, reversed), .. flashCases];
         var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
-        var labels = FormatLabels([.. varied.Union(reversed).Union(cancelled)]);
+        var flashing = shocks.Where(shock => shock.IsCrash && shock.Factor.IsLongTail);
+        var resized = varied.Union(reversed).Union(cancelled).Union(flashing);
+        string[] labels = [.. FormatLabels([.. resized]), .. flashLabels];
         if (changed.Count == 0)
         {
             return [UncertaintiesHeading, "  cases:", .. cases, .. FormatAssumptions(shocks, opposite), .. labels];
@@ -298,9 +302,7 @@ public sealed class StarterCampaign
     {
         var shock = StarterShock.Choose(_book, factor, _factors);
         var isExposed = shock.IsCrash && GetFactors(_proposal?.Risks.LoosenedCollaterals).Contains(factor);
-        return isExposed && new FactorInstances(factor, _question, _files.Imported).IsLongTail
-            ? shock with { Size = -LongTailCrash }
-            : shock;
+        return isExposed && factor.IsLongTail ? shock with { Size = -LongTailCrash } : shock;
     }
 
     private string Format(MissingOptions missing)

@@ -44,6 +44,24 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>Whether the campaign models that peg with a <c>peg-market</c>.</summary>
     public bool IsPegged => FittedMarket is null && HasKnownPeg;
 
+    /// <summary>Whether it is the price of ether itself.</summary>
+    public bool IsEther => PegTarget is null && Name.ToUpperInvariant() is "ETH" or "WETH";
+
+    /// <summary>Whether it is the price of bitcoin itself.</summary>
+    public bool IsBitcoin => PegTarget is null && Name.ToUpperInvariant() is "BTC" or "WBTC";
+
+    /// <summary>The asset class of its market. A choice in the file of markets takes precedence.</summary>
+    public string AssetClass => this switch
+    {
+        { FittedAssetClass: { } stated } => stated,
+        { AppearsPegged: true } => "pegged",
+        { IsEther: true } or { IsBitcoin: true } => "major",
+        _ => "long-tail",
+    };
+
+    /// <summary>Whether its market is thin.</summary>
+    public bool IsLongTail => AssetClass == "long-tail";
+
     /// <summary>The price of its largest asset in dollars.</summary>
     public double Price => Assets[0].Asset.Price;
 
@@ -55,6 +73,8 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     public string Market => FittedMarket ?? (IsPrefixTaken ? $"{Prefix}-market" : Prefix);
 
     private bool IsPrefixTaken { get; init; }
+
+    private string? FittedAssetClass { get; init; }
 
     /// <summary>Returns the factors of a book, largest first.</summary>
     /// <param name="book">The book as its files state it.</param>
@@ -130,8 +150,14 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         }
         else
         {
-            string[] keys = market.Value is SpecMap map ? [.. map.Entries.Select(entry => entry.Key)] : [];
-            factors[index] = factors[index] with { FittedMarket = market.Key, FittedKeys = keys };
+            var entries = (market.Value as SpecMap)?.Entries ?? [];
+            var assetClass = entries.FirstOrDefault(entry => entry.Key == "assetClass")?.Value as SpecScalar;
+            factors[index] = factors[index] with
+            {
+                FittedMarket = market.Key,
+                FittedKeys = [.. entries.Select(entry => entry.Key)],
+                FittedAssetClass = assetClass?.Text,
+            };
         }
     }
 

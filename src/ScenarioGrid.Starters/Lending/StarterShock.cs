@@ -62,6 +62,19 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
         .Where(shock => shock.HasDiscountCase)
         .GroupBy(shock => shock.Size > 0, shock => $"{shock.Name}.size: {DeeperDiscount} %");
 
+    /// <summary>Returns the settings of the stress cases with a <see cref="FlashCrash"/>, and their labels.</summary>
+    /// <remarks>Borrowed tokens have a separate case, because their fall would offset that of collateral.</remarks>
+    /// <param name="shocks">All shocks.</param>
+    /// <param name="isReversed">Returns true for a shock whose opposite move is tested too.</param>
+    public static (List<IEnumerable<string>> Cases, List<string> Labels) ListFlashCrashes(
+        IEnumerable<StarterShock> shocks, Func<StarterShock, bool> isReversed)
+    {
+        var falling = shocks.Where(shock => shock.Factor.IsLongTail && (shock.IsCrash || isReversed(shock))).ToList();
+        var cases = falling.GroupBy(shock => shock.IsCrash, shock => shock.Name)
+            .Select(names => FlashCrash.ListSettings([.. names]));
+        return ([.. cases], falling.ConvertAll(shock => FlashCrash.FormatLabel(shock.Name, shock.Factor.Name)));
+    }
+
     /// <summary>Returns true if the shock moves a factor, directly or through its peg.</summary>
     public bool Moves(StarterFactor factor) => Factor.Name == factor.Name || Factor.Name == factor.Underlying?.Name;
 

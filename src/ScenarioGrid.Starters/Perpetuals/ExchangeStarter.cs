@@ -46,6 +46,8 @@ public sealed class ExchangeStarter(
 
     private double Backstop => QuantityFormat.Rounded(BackstopShare * _largerSide, 2);
 
+    private IEnumerable<ExchangeFactor> LongTailFactors => _factors.Where(factor => !factor.IsMajor);
+
     /// <summary>The thin markets that the proposal loosens and for which no depth is given.</summary>
     private IEnumerable<string> LackingDepth => _factors
         .Where(factor => factor is { IsLoosened: true, IsMajor: false } && !depths.ContainsKey(factor.Name))
@@ -106,6 +108,7 @@ public sealed class ExchangeStarter(
             .. FormatCorrelations(),
             .. FormatStress(),
             .. FormatCases(),
+            .. FormatLabels(),
             .. proposal is null ? [] : FormatProposal(proposal.Changes),
             .. FormatLimits(),
         ];
@@ -251,19 +254,29 @@ public sealed class ExchangeStarter(
         {
             yield return FormatCase(shares);
         }
+
+        if (LongTailFactors.Any())
+        {
+            var settings = FlashCrash.ListSettings([.. LongTailFactors.Select(factor => $"{factor.Prefix}-move")]);
+            yield return FlashCrash.Comment;
+            yield return $"    - {FlowMap(settings.Concat(halfDepth))}";
+        }
+    }
+
+    private static string GetKey(MarketChange change) => Quote($"perps.{change.Setting.Key}").Trim('"');
+
+    private IEnumerable<string> FormatLabels()
+    {
+        var changes = (proposal?.Changes ?? []).Select(change => $"  {GetKey(change)}: {GetLabel(change.Setting)}");
+        var crashes = LongTailFactors.Select(factor => FlashCrash.FormatLabel($"{factor.Prefix}-move", factor.Name));
+        List<string> lines = [.. changes, .. crashes];
+        return lines.Count == 0 ? [] : lines.Prepend("labels:");
     }
 
     private static IEnumerable<string> FormatProposal(IReadOnlyList<MarketChange> changes)
     {
-        static string GetKey(MarketChange change) => Quote($"perps.{change.Setting.Key}").Trim('"');
         string FormatValues(Func<MarketChange, double> getValue) =>
             FlowMap(changes.Select(change => $"{GetKey(change)}: {FormatValue(change.Setting, getValue(change))}"));
-
-        yield return "labels:";
-        foreach (var change in changes)
-        {
-            yield return $"  {GetKey(change)}: {GetLabel(change.Setting)}";
-        }
 
         yield return $"current: {FormatValues(change => change.Current)}";
         yield return "presets:";

@@ -27,18 +27,26 @@ internal sealed class SystemCases
     /// <summary>The shocks of the base case.</summary>
     public StarterShock[] Shocks { get; }
 
-    /// <summary>Returns the sections of the uncertainties and the assumptions.</summary>
+    private IEnumerable<string> NoTheft => _thefts.Select(theft => $"{theft.Breach}.severity: 0");
+
+    /// <summary>Returns the sections of the uncertainties, the assumptions and the labels.</summary>
     public IEnumerable<string> Format()
     {
-        var cases = ListCases().Select(settings => StarterYaml.FlowMap(settings)).Except(["{}"]);
+        var (flashCrashes, labels) = StarterShock.ListFlashCrashes(Shocks, shock => shock.IsOppositeHarmful);
+        var flashCases = FormatCases(flashCrashes.SelectMany(WithAndWithoutTheft));
         var pegs = Shocks.Where(shock => shock.AssumedDiscount is not null)
             .Select(shock => $"  {shock.Name}.size: [{shock.AssumedDiscount} %]");
         return
         [
-            StarterCampaign.UncertaintiesHeading, "  cases:", .. cases.Select(settings => $"    - {settings}"),
+            StarterCampaign.UncertaintiesHeading, "  cases:", .. FormatCases(ListCases()),
+            .. flashCrashes.Count > 0 ? flashCases.Prepend(FlashCrash.Comment) : [],
             .. pegs.Any() ? pegs.Prepend("assumptions:  # other plausible moves") : [],
+            .. labels.Count > 0 ? labels.Prepend("labels:") : [],
         ];
     }
+
+    private static IEnumerable<string> FormatCases(IEnumerable<IEnumerable<string>> cases) =>
+        cases.Select(settings => StarterYaml.FlowMap(settings)).Except(["{}"]).Select(map => $"    - {map}");
 
     private static Moves GetMoves(StarterShock[] shocks) => shocks.ToDictionary(s => s.Factor.Name, s => s.Size);
 
@@ -103,6 +111,9 @@ internal sealed class SystemCases
         orderby size == 0
         select $"{shock.Name}.size: {size} %";
 
+    private IEnumerable<IEnumerable<string>> WithAndWithoutTheft(IEnumerable<string> settings) =>
+        [settings, settings.Concat(NoTheft)];
+
     private List<IEnumerable<string>> ListCases()
     {
         var cases = new List<IEnumerable<string>>();
@@ -115,15 +126,14 @@ internal sealed class SystemCases
             cases.AddRange([calm, withdrawal, withdrawal.Concat(calm)]);
         }
 
-        var noTheft = _thefts.Select(theft => $"{theft.Breach}.severity: 0");
         IEnumerable<IEnumerable<string>> Combine(IEnumerable<Moves> shared, IEnumerable<Moves> own)
         {
             var alone = Merge((_thefts.Length > 0 ? shared.Take(1) : shared).Concat(own));
-            return shared.Select(FormatChanges).Concat(alone.Select(moves => FormatChanges(moves).Concat(noTheft)));
+            return shared.Select(FormatChanges).Concat(alone.Select(moves => FormatChanges(moves).Concat(NoTheft)));
         }
 
         cases.AddRange(Combine(ListMoves(Shocks), _lenders.SelectMany(lender => ListMoves(_own[lender]))));
-        cases.AddRange(StarterShock.ListDiscountCases(Shocks).SelectMany(c => new[] { c, c.Concat(noTheft) }));
+        cases.AddRange(StarterShock.ListDiscountCases(Shocks).SelectMany(WithAndWithoutTheft));
         var draws = _lenders.Select(l => $"{l.Member.Name}.largestBorrowerDraw: 100 %").Append("judgedBy: median");
         cases.AddRange(Combine([GetMoves(Shocks)], _lenders.SelectMany(ListDrawnMoves)).Select(c => c.Concat(draws)));
         return cases;

@@ -24,7 +24,7 @@ internal static class BookCampaign
               router: pool
               positions: {file: positions.csv, assets: assets.csv}
           stress:
-            - {at: 20m, shock: price-jump, market: eth, size: -25 %, recovery: 24h}
+            - {at: 20m, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 24h}
         sweep: {aave.liquidationBonus: [5 %, 8 %]}
         objectives: {losses: minimise aave.liquidated.mean}
         """;

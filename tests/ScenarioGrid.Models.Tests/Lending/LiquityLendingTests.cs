@@ -108,9 +108,24 @@ public class LiquityLendingTests
         Assert.True(rig.TotalLiquidated[0] > 0);
         Assert.Equal(0, normalRig.TotalLiquidated[0]);
 
-        // Owners give up 110 % of their debt, and at most the liquidator's 0.5 % on top.
-        Assert.InRange(lending.Loans.BonusPaid.Span[0] / lending.Loans.Liquidated.Span[0], 0.1, 0.106);
+        // Owners give up 110 % of their debt, which includes the liquidator's 0.5 %.
+        Assert.Equal(0.1, lending.Loans.BonusPaid.Span[0] / lending.Loans.Liquidated.Span[0], 1e-9);
         Assert.Equal(0, lending.Loans.LoanPool.BadDebtRealised.Span[0]);
+    }
+
+    /// <summary>Each synthetic position owes about 50k USD, and all are above 110 %.</summary>
+    [Theory]
+    [InlineData(30e3, 0)]
+    [InlineData(80e3, 1)]
+    [InlineData(230e3, 4)]
+    public void In_recovery_mode_the_pool_offsets_only_whole_synthetic_positions(double coins, int positions)
+    {
+        var recovery = InstantKeepers.With(new { CriticalRatio = 3, PoolShare = coins / 100e6 });
+
+        var (lending, rig) = RunTwoTicks(recovery, price: 200);
+
+        Assert.Equal(positions * 50e3, rig.TotalLiquidated[0], 0.02 * positions * 50e3);
+        Assert.Equal(0, lending.Redistributed.Span[0]);
     }
 
     /// <summary>At 140 the weakest positions are worth less than their debt.</summary>

@@ -70,6 +70,10 @@ public sealed record OutflowLimitParameters : PartParameters, IConstrainedParame
 /// bucket after h seconds = min(bucketCapacity, bucket + bucketRate * h - outflow)
 /// daily allowance        = dailyLimit - outflow in the last 24 hours
 /// </code>
+/// <para>
+/// Transfers are divisible, so one that exceeds the allowance passes in parts. The bucket of CCIP instead rejects it,
+/// and its sender must split it or try again.
+/// </para>
 /// <para>Sources: smartcontractkit/ccip at dee09c7 (bucket); wormhole-foundation/wormhole at 640e184 (governor).</para>
 /// </remarks>
 public sealed class OutflowLimit(OutflowLimitParameters p) : Part

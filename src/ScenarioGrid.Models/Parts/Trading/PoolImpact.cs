@@ -14,7 +14,8 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// </code>
 /// <para>
 /// Arbitrage stops at the edge of the fee band, so the later blocks of a tick trade from that edge. On a congested
-/// sequencer, the queueing delay takes the place of b if it is longer.
+/// sequencer, the queueing delay takes the place of b if it is longer. While a token trades above its backing after a
+/// theft from its bridge, refillTime is at least a day (see <see cref="VenuePorts"/>).
 /// </para>
 /// <para>Source: Obizhaeva and Wang (2013); see <see cref="Recovery"/>.</para>
 /// </remarks>
@@ -42,7 +43,8 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
     {
         var interval = Vec.Max(ports.GetBlockInterval(i, _blockWithoutChain), queueTime);
         ports.RefillPorts.BlockInterval[i] = interval;
-        ports.RefillPorts.RefillTime[i] = p.Arbitrage ? Vec.Max(p.RefillTime.Value, interval) : RefillPorts.Never;
+        var refillTime = Vec.Max(ports.GetRecoveryTime(i, p.RefillTime.Value), interval);
+        ports.RefillPorts.RefillTime[i] = p.Arbitrage ? refillTime : RefillPorts.Never;
     }
 
     /// <summary>Returns the recovery in this tick. Without arbitrage, all orders trade as if in one block.</summary>

@@ -15,6 +15,15 @@ namespace ScenarioGrid.Models.Parts.Trading;
 /// before the tick's orders. Liquidity is assumed to be constant between two points of the ladder. All senders get
 /// the same fill ratio and the same average price (see <see cref="OrderFill"/>).
 /// </para>
+/// <para>
+/// Traders who refill a venue redeem the tokens that they buy, which a robbed bridge no longer allows. A token
+/// therefore lacks buyers until its market price has fallen to the value of its true backing. This affects all sellers.
+/// </para>
+/// <code>
+/// lacks buyers  = bridge has a shortfall, and market price > 1.02 * value of the true backing
+/// recovery time = max(usual refill time or half-life, 1 day)       while the token lacks buyers
+/// </code>
+/// <para>The margin of 2 % and the day are assumed.</para>
 /// </remarks>
 /// <param name="isLadder">
 /// True if the depth ladder describes the venue's liquidity. False for a constant-product pool, which is described by
@@ -33,6 +42,15 @@ namespace ScenarioGrid.Models.Parts.Trading;
     + "price impact, as a long-tail token does.")]
 public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 {
+    /// <summary>Shortest time of recovery while the token lacks buyers (assumed).</summary>
+    internal const double RecoveryWithoutBuyers = 86_400;
+
+    /// <summary>Multiple of the value of its true backing up to which a token has buyers (assumed).</summary>
+    private const double MaxPriceWithBuyers = 1.02;
+
+    /// <summary>Backing above which a bridge has no shortfall.</summary>
+    private const double SoundBacking = 0.999;
+
     private const double MinMultiple = 1e-6;
     private const double MaxMultiple = 1e6;
     private const double SecondsPerHour = 3600;
@@ -41,6 +59,12 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
+
+    /// <summary>Share of par that a bridge's true shortfall leaves to the token, or 1 if no bridge backs it.</summary>
+    public Lane<Fraction> TokenBacking { get; } = Lane.Input<Fraction>("market.dilutedBacking?", fallback: 1);
+
+    /// <summary>Value of the token's true backing, or 0 if it is not pegged.</summary>
+    public Lane<UsdPerToken> TokenFairPrice { get; } = Lane.Input<UsdPerToken>("market.fairPrice?", fallback: 0);
 
     /// <summary>Realised volatility of the market.</summary>
     public Lane<Volatility> MarketVolatility { get; } = Lane.Input<Volatility>("market.volatility");
@@ -256,6 +280,14 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Returns the schedule of one side's orders on the paths where the venue trades.</summary>
     public OrderSchedule GetSchedule(int i, bool isSell, Mask canTrade, in Recovery recovery) =>
         OrderTiming.GetSchedule(i, isSell, Vec.Where(canTrade, isSell ? Sell[i] : Buy[i]), recovery);
+
+    /// <summary>Returns the paths on which the token trades above the backing that a robbed bridge has left.</summary>
+    public Mask LacksBuyers(int i) =>
+        (TokenBacking[i] < SoundBacking) & (MarketPrice[i] > MaxPriceWithBuyers * TokenFairPrice[i]);
+
+    /// <summary>Returns a refill time or a half-life, which is at least a day while the token lacks buyers.</summary>
+    public Vec GetRecoveryTime(int i, Vec usual) =>
+        Vec.Select(LacksBuyers(i), Vec.Max(usual, RecoveryWithoutBuyers), usual);
 
     /// <summary>Publishes the refill time of a venue whose depth recovers with a half-life.</summary>
     public void PublishHalfLife(int i, Vec halfLife)

@@ -40,7 +40,8 @@ public readonly struct Bid : IBookSide
 /// </code>
 /// <para>
 /// A change in D applies to N immediately. While the sequencer is down, all of N counts as consumed. A parameter named
-/// <c>fair</c> is the market price.
+/// <c>fair</c> is the market price. While a token lacks buyers after a theft, E of the bids keeps its share of N, so a
+/// falling price brings no new bids.
 /// </para>
 /// <para>Source: Obizhaeva and Wang (2013) for resilience.</para>
 /// </remarks>
@@ -86,6 +87,17 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
     /// remains consumed.
     /// </summary>
     public Vec ReplenishmentFactor(Vec logDecay) => _shape is null ? -LaneMath.Expm1(logDecay) : LaneMath.Exp(logDecay);
+
+    /// <summary>Scales the consumed depth of a shape with its new target size, on the given paths.</summary>
+    public void KeepConsumedShare(int i, Mask paths)
+    {
+        if (_shape is not null && paths.Any)
+        {
+            var consumed = ConsumedDepth[i];
+            var share = consumed / (Sizes[i] + consumed);
+            ConsumedDepth[i] = Vec.Select(paths & (consumed > 0), share * TargetSize, consumed);
+        }
+    }
 
     /// <summary>
     /// Moves the quoted sizes towards the market makers' target. For the asks, it returns the change in base. For the

@@ -32,6 +32,10 @@ namespace ScenarioGrid.Models.Venues.Parts;
 /// <para>
 /// A match that fails to settle still consumes the quote. The pool is on the chain, so its fills settle immediately.
 /// </para>
+/// <para>
+/// While a token trades above its backing after a theft from its bridge, consumed depth returns with a half-life of at
+/// least a day (see <see cref="VenuePorts"/>). Beside a pool, all orders of a tick then trade as if in one block.
+/// </para>
 /// <para>Sources: Vertex (off-chain book beside an on-chain pool); Budish, Cramton and Shim (2015) for sniping and
 /// batches; dYdX v4 for off-chain matching.</para>
 /// </remarks>
@@ -224,6 +228,7 @@ public sealed class OrderBook : Part
         _ports.PublishHalfLife(i, halfLife);
         TimeSinceRefill[i] = _seconds;
         var askBaseChange = Asks.Refill(i, sequencerIsUp, replenishment);
+        Bids.KeepConsumedShare(i, _ports.LacksBuyers(i));
         var bids = Bids.Refill(i, sequencerIsUp, replenishment);
         var halfSpread = MarketMakers.QuotedHalfSpread[i];
         Vec sniped = 0;
@@ -286,6 +291,12 @@ public sealed class OrderBook : Part
         var isBatch = _p.Matching == Matching.Batch;
         var recovery = isBatch ? new Recovery(0, 1) : _ports.RefillPorts.GetRecovery(tick, i);
         _noiseBlocks = 1 + recovery.LaterBlocks;
+        if (Pool.Exists)
+        {
+            // Later blocks would trade with a pool that arbitrageurs have restored.
+            recovery = recovery with { LaterBlocks = Vec.Where(!_ports.LacksBuyers(i), recovery.LaterBlocks) };
+        }
+
         var settlement = new SettlementOutcome(failureProbability, draws.Uniform0);
         Execute(i, isBatch ? DrawNoiseOrders(tick, i) : default, recovery, settlement);
         Pool.RefreshAfterTrade(IsUp);
@@ -383,7 +394,7 @@ public sealed class OrderBook : Part
     private Vec GetHalfLife(int i)
     {
         var speed = Vec.Where(MarketMakers.GatewayIsUp[i], MarketMakers.DepthMultiple[i]);
-        return _p.RefillHalfLife / Vec.Clamp(speed, MinRefillSpeed, 1);
+        return _ports.GetRecoveryTime(i, _p.RefillHalfLife / Vec.Clamp(speed, MinRefillSpeed, 1));
     }
 
     /// <summary>Returns the depth of the book at 100 bps before any trades.</summary>
@@ -396,7 +407,8 @@ public sealed class OrderBook : Part
         return Vec.Min(interval / Recovery.RefillTimeFor(GetHalfLife(i), interval), 1);
     }
 
-    /// <summary>Publishes the refill time of the book together with the pool, which recovers in one block.</summary>
+    /// <summary>Publishes the refill time of the book together with the pool.</summary>
+    /// <remarks>The pool recovers in one block, or as slowly as the book while the token lacks buyers.</remarks>
     private void PublishRefill(int i)
     {
         var refill = _ports.RefillPorts;
@@ -405,7 +417,8 @@ public sealed class OrderBook : Part
         if (Pool.Exists)
         {
             var shown = GetShownDepth(i);
-            share = (bookShare * shown + _poolDepth) / (shown + _poolDepth);
+            var combinedShare = (bookShare * shown + _poolDepth) / (shown + _poolDepth);
+            share = Vec.Select(_ports.LacksBuyers(i), bookShare, combinedShare);
             refill.RefillTime[i] = refill.BlockInterval[i] / share;
         }
 

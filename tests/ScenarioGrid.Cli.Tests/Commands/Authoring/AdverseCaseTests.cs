@@ -43,6 +43,23 @@ public sealed class AdverseCaseTests : IDisposable
         (await RunAsync(Options, GetBook("whale-cap-cut"))).Expect(ExitCode.Ok);
     }
 
+    /// <summary>
+    /// A fall of 40 % leaves a loan at an LTV of 77 % with 78 % of its debt, and one at 62.5 % with 96 %. In 15 minutes,
+    /// a depth of 300k USD absorbs only the weakest few loans of 4.1M USD. The limit is 41k USD.
+    /// </summary>
+    [Theory]
+    [InlineData("long-tail-high-lltv", true)]
+    [InlineData("long-tail-low-lltv", false)]
+    public async Task A_flash_crash_of_a_long_tail_token_outruns_liquidations_at_a_high_LTV(string book, bool fails)
+    {
+        var ended = await RunAsync(
+            "morpho --accept CRV=5M --depth CRV=300k", GetBook(book), "--set", "current={}", "--set", "change={}");
+
+        int[] expected = fails ? [ExitCode.LimitViolated] : [ExitCode.Ok, ExitCode.Undecided];
+        Assert.Contains(ended.Code, expected);
+        Assert.True(!fails || ended.Out.Contains("CRV flash crash", StringComparison.Ordinal), ended.Out);
+    }
+
     [Theory]
     [InlineData("40M", ExitCode.LimitViolated)]
     [InlineData("20.05M", ExitCode.Ok)]

@@ -218,7 +218,7 @@ public class AssumptionStepTests
         var campaign = CreateCampaign(DepthAbove(1), more: $$"""
                 coin: {kind: peg-market}
                 price: {kind: {{oracle}}, market: coin}
-              stress: [{name: depeg, shock: price-jump, market: coin, size: -7 %, recovery: 24h}]
+              stress: [{name: depeg, shock: price-jump, market: coin, size: -7 %, fall: 40m, recovery: 24h}]
             """);
 
         var ranges = Assumption.FindAll(new ScenarioPlan(campaign), []).Select(assumption => assumption.Range);

@@ -137,7 +137,7 @@ public sealed class SlotLimitTests
     [Theory]
     [InlineData("key-compromise, organisations: 1, target: bridge", RunStatus.Pass)]
     [InlineData("key-compromise, organisations: 1, target: token.bridge", RunStatus.Pass)]
-    [InlineData("price-jump, size: -1 %, market: token.underlying, recovery: 24h", RunStatus.NotTested)]
+    [InlineData("price-jump, size: -1 %, market: token.underlying, fall: 40m, recovery: 24h", RunStatus.NotTested)]
     public void A_resisted_theft_tests_the_sale_of_stolen_funds(string shock, RunStatus expected)
     {
         var campaign = TestCampaigns.Parse($$"""
@@ -240,7 +240,7 @@ public sealed class SlotLimitTests
         var sweep = $"sweep: {{feed.market: [{string.Join(", ", numbers.Select(n => $"m{n}"))}]}}";
         var text = $$"""
             {{Header}}
-              stress: [{at: 1h, shock: price-jump, recovery: 24h, market: {{shocked}} }]
+              stress: [{at: 1h, shock: price-jump, fall: 40m, recovery: 24h, market: {{shocked}} }]
               instances: { {{string.Join(", ", markets)}}, feed: {kind: push-feed, market: m0} }
             uncertainties: { {{string.Join(", ", numbers.Select(n => $"m{n}: [s{n}]"))}} }
             {{(sweepsSlot ? sweep : "")}}

@@ -17,7 +17,7 @@ public class StressDirectionTests
             bridge: {kind: multisig-bridge, chain: ethereum, keyCompromise: 0.1 /yr, limit: both,
               dailyLimit: 10M USD, bucketCapacity: 5M USD, bucketRate: 200 USD/s}
           stress:
-            - {name: fall, at: 1h, shock: price-jump, market: eth, size: -25 %, recovery: 24h}
+            - {name: fall, at: 1h, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 24h}
         limits:
           - bridge.stolen.mean < 1M USD
         """;

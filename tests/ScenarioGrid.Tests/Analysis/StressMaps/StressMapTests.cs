@@ -23,7 +23,8 @@ namespace ScenarioGrid.Tests.Analysis.StressMaps;
 public sealed class StressMapTests
 {
     private const string Crash = "{at: 1h, name: crash, shock: price-jump, market: eth, fall: 0s, recovery: 0s";
-    private const string Depeg = "{at: 1h, name: depeg, shock: price-jump, market: eth, size: -3 %, recovery: 0s}";
+    private const string Depeg =
+        "{at: 1h, name: depeg, shock: price-jump, market: eth, size: -3 %, fall: 40m, recovery: 0s}";
     private const string Flight = "{at: 1h, shock: liquidity-flight, venue: pool, halfLife: 0s}";
     private const string Bridge = "bridge: {kind: multisig-bridge, tvl: 300M USD}";
 
@@ -121,7 +122,8 @@ public sealed class StressMapTests
     [Fact]
     public async Task A_square_that_breaches_another_limit_is_never_shown_as_holding()
     {
-        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, recovery: 0s}";
+        const string Rally =
+            "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, fall: 40m, recovery: 0s}";
 
         var map = await DescribeAsync(
             "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Crash}, size: -30 %}}, {Rally}");
@@ -171,7 +173,8 @@ public sealed class StressMapTests
     [Fact]
     public async Task A_shock_that_can_break_another_limit_comes_before_one_without_effect()
     {
-        const string Rally = "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, recovery: 0s}";
+        const string Rally =
+            "{at: 1h, name: rally, shock: price-jump, market: btc, size: +20 %, fall: 40m, recovery: 0s}";
 
         var outcome = Run(
             "eth.price.p50 > 690 USD, btc.price.p50 < 1300 USD", $"{Flight}, {Crash}, size: -30 %}}, {Rally}");

@@ -20,7 +20,7 @@ public class CampaignInputsTests
             spare: {kind: push-feed, market: eth}
             lending: {kind: cdp-lending, oracle: feed, router: pool, policy: top-up}
           stress:
-            - {name: crash, shock: price-jump, market: eth, size: -10 %}
+            - {name: crash, shock: price-jump, market: eth, size: -10 %, fall: 40m}
             - {name: floor, crisis: oracle-floor-2022, luna: eth, venues: pool}
         sweep:
           lending.liquidationThreshold: [70 %, 80 %]

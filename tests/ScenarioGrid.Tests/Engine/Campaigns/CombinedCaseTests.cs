@@ -25,12 +25,12 @@ public class CombinedCaseTests
     }
 
     [Theory]
-    [InlineData("price-jump, market: eth, size: -20 %", "size: [-40 %]", 490_000, -0.4)]
-    [InlineData("price-jump, market: eth, size: -20 %", "size: [-40 %]", 100_000, -0.2)]
-    [InlineData("price-jump, market: eth, size: +20 %", "size: [0 %]", 500_000, 0)]
-    [InlineData("price-jump, market: eth, size: +20 %", "size: [40 %]", 490_000, 0.4)]
-    [InlineData("price-jump, market: eth, size: -20 %", "size: [40 %]", 490_000, -0.2)]
-    [InlineData("price-jump, market: eth, recovery: 1h", "recovery: [0s]", 490_000, 0)]
+    [InlineData("price-jump, fall: 40m, market: eth, size: -20 %", "size: [-40 %]", 490_000, -0.4)]
+    [InlineData("price-jump, fall: 40m, market: eth, size: -20 %", "size: [-40 %]", 100_000, -0.2)]
+    [InlineData("price-jump, fall: 40m, market: eth, size: +20 %", "size: [0 %]", 500_000, 0)]
+    [InlineData("price-jump, fall: 40m, market: eth, size: +20 %", "size: [40 %]", 490_000, 0.4)]
+    [InlineData("price-jump, fall: 40m, market: eth, size: -20 %", "size: [40 %]", 490_000, -0.2)]
+    [InlineData("price-jump, market: eth, fall: 40m, recovery: 1h", "recovery: [0s]", 490_000, 0)]
     [InlineData("liquidity-flight, venue: pool, fraction: 50 %", "fraction: [75 %]", 490_000, 0.75)]
     [InlineData("chain-halt, chain: chain, for: 10m", "for: [12m]", 490_000, 720)]
     public void Sampling_error_does_not_remove_a_listed_form_of_a_shock(

@@ -18,7 +18,7 @@ public sealed class ProposalSettingTests
             eth: {kind: gbm-market}
             feed: {kind: push-feed, market: eth, heartbeat: 1h, deviation: 1 %}
           stress:
-            - {at: 1h, name: crash, shock: price-jump, market: eth, size: -30 %}
+            - {at: 1h, name: crash, shock: price-jump, market: eth, size: -30 %, fall: 40m}
         current: {feed.heartbeat: 1h}
         presets:
           proposal: {feed.heartbeat: 30m}

@@ -166,7 +166,7 @@ public class UncertaintyBinderTests
             twap: {"{"}kind: twap-oracle, venue: pool, window: 30m{"}"}
             vaults: {"{"}kind: cdp-lending, oracle: twap, router: pool, debt: 10M USD{"}"}{instance}{scenario}
           stress:
-            - {"{"}at: 1h, shock: price-jump, market: eth, size: -30 %{"}"}
+            - {"{"}at: 1h, shock: price-jump, fall: 40m, market: eth, size: -30 %{"}"}
         {(lines.Contains("limits", StringComparison.Ordinal) ? "" : "limits: [vaults.badDebt.mean < 1M USD]")}
         {lines}
         """;

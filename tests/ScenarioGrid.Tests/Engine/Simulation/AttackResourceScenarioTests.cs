@@ -50,7 +50,8 @@ public class AttackResourceScenarioTests
     [InlineData("-60 %", 1)]
     public void A_fall_of_the_token_makes_bribery_of_a_given_stake_profitable(string fall, double success)
     {
-        var mean = Run(Stake, Bribery, $"{{at: 2h, shock: price-jump, market: token, size: {fall}, recovery: 0s}}");
+        var mean = Run(
+            Stake, Bribery, $"{{at: 2h, shock: price-jump, market: token, size: {fall}, fall: 40m, recovery: 0s}}");
         Assert.Equal(success, mean("it.success"));
     }
 

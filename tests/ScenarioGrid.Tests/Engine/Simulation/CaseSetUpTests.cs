@@ -143,7 +143,7 @@ public sealed class CaseSetUpTests
             vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 60M USD, cohorts: 4,
               policy: top-up}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -40 %, recovery: 24h}
+            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 40m, recovery: 24h}
         measures:
           loss: vaults.badDebt + pool.fees
         objectives:

@@ -46,7 +46,7 @@ public class ExpectedLossScenarioTests
         ("council-treasury, market: eth", "", $"{StolenKeys}, target: victim", "stolen"),
         ("validator-stake, market: eth, securedValue: 200B USD", "", $"{Bribery}, target: victim", "stolen"),
         ("restaking-network, stake: stake, restakedShare: 0.1 %, operatorFaults: 100 /yr", WeakStake,
-            "shock: price-jump, market: eth, size: -10 %, recovery: 24h", "stolen"),
+            "shock: price-jump, market: eth, size: -10 %, fall: 40m, recovery: 24h", "stolen"),
     ];
 
     public static TheoryData<int> IncidentNumbers { get; } = [.. Enumerable.Range(0, Incidents.Length)];
@@ -87,7 +87,8 @@ public class ExpectedLossScenarioTests
     [InlineData("optimistic-rollup, chain: chain, bugRate: 100 /yr", "")]
     public void A_random_theft_is_counted_only_at_its_rate(string victim, string others)
     {
-        var means = Run(victim, others, "shock: price-jump, market: eth, size: -1 %, recovery: 24h", paths: 1024);
+        var means = Run(
+            victim, others, "shock: price-jump, market: eth, size: -1 %, fall: 40m, recovery: 24h", paths: 1024);
         Assert.InRange(means("victim.expectedLoss") / means("victim.stolen"), 0.8, 1.25);
     }
 

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 public class FaultyOracleScenarioTests
 {
     private const string FrozenFeed = "{at: 1h, shock: pause, target: feed, for: 30d}";
-    private const string Crash = "{at: 6h, shock: price-jump, market: eth, size: -60 %, recovery: 0s}";
+    private const string Crash = "{at: 6h, shock: price-jump, market: eth, size: -60 %, fall: 40m, recovery: 0s}";
     private const string FalsePrice = "{at: 12h, shock: host-takeover, host: host, for: 30d}";
     private const string Attacker = "{name: attacker, at: 0h, attack: stale-price-borrow, lending: it, venue: pool}";
 
@@ -156,7 +156,7 @@ public class FaultyOracleScenarioTests
     [Fact]
     public void A_vault_that_is_still_in_auction_at_the_end_counts_with_its_penalty()
     {
-        const string LateCrash = "{at: 23h, shock: price-jump, market: eth, size: -20 %, recovery: 0s}";
+        const string LateCrash = "{at: 23h, shock: price-jump, market: eth, size: -20 %, fall: 40m, recovery: 0s}";
 
         var mean = Run("maker-lending", [LateCrash], ", auction: flip, bidTime: 6h");
 

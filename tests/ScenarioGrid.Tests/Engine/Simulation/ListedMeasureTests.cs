@@ -96,7 +96,7 @@ public class ListedMeasureTests
             feed: {kind: push-feed, market: eth}
             vaults: {kind: cdp-lending, oracle: feed, router: router, debt: 100M USD, policy: top-up}
           stress:
-            - {at: 30m, shock: price-jump, market: eth, size: -30 %, recovery: 24h}
+            - {at: 30m, shock: price-jump, market: eth, size: -30 %, fall: 40m, recovery: 24h}
         measures: {all: router.cost.deep + router.cost.thin}
         objectives: {cost: minimise {{measure}}}
 

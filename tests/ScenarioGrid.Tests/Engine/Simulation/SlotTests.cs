@@ -163,7 +163,7 @@ public class SlotTests
             feed: {kind: push-feed, market: eth, chain: {{host}}}
             vaults: {kind: cdp-lending, chain: {{chain}}, oracle: {{oracle}}, router: pool, debt: 60M USD}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -40 %, recovery: 24h}
+            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 40m, recovery: 24h}
             - {at: 1h, shock: chain-halt, chain: {{host}}, for: 1h}
         measures: {loss: {{sum}}}
         objectives:

@@ -15,6 +15,9 @@ public sealed class StolenTokenScenarioTests : IDisposable
     private const double Par = 2000;
     private const double FairPrice = Par * 2 / 3;
 
+    /// <summary>The lenders pay 20M and 27M USD for tokens with a par value of 25M and 30M USD.</summary>
+    private const double LenderLoss = 47e6 - 55e6 * FairPrice / Par;
+
     private const string Assets = """
         asset,price,ltv,threshold,bonus,follows,cash
         WRAPPED,2000,0.9,0.95,0.01,WRAPPED,
@@ -116,7 +119,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
     public void A_later_move_of_the_underlying_does_not_change_the_division_of_the_loss(string size)
     {
         string[] settings = ["wrapped.underlying=other", "other.volatility=0 %/yr", "thief.pace=1M USD/s"];
-        var move = $"\n    - {{at: 110m, shock: price-jump, market: other, size: {size}, recovery: 24h}}";
+        var move = $"\n    - {{at: 110m, shock: price-jump, market: other, size: {size}, fall: 40m, recovery: 24h}}";
 
         var moved = CampaignRun.Means(Load(Text + move, settings));
         var level = Run(settings);
@@ -134,26 +137,29 @@ public sealed class StolenTokenScenarioTests : IDisposable
     }
 
     [Fact]
-    public void The_three_losses_add_up_to_the_attackers_gain_and_agree_with_the_victims_books()
+    public void The_three_losses_add_up_to_the_theft_and_agree_with_the_victims_books()
     {
         var mean = Run();
 
-        AssertNear(mean("thief.profit"), mean("thief.victimLoss"));
+        AssertNear(100e6, mean("thief.victimLoss"));
         AssertNear(FairPrice, mean("wrapped.price"), tolerance: 1e-3);
-        AssertNear(100_000 * (Par - FairPrice), mean("thief.holderLoss"));
+        AssertNear(LenderLoss, mean("thief.lenderLoss"));
+        AssertNear(100e6 - LenderLoss - mean("thief.liquidityLoss"), mean("thief.holderLoss"));
         AssertNear(mean("pair.attackBadDebt") + mean("multi.attackBadDebt"), mean("thief.lenderLoss"), 0.02);
         Assert.True(mean("thief.liquidityLoss") > 1e6);
     }
 
-    [Fact]
-    public void Buyers_lose_more_than_a_pool_holds_only_if_arbitrageurs_refill_it()
+    [Theory]
+    [InlineData("1s")]
+    [InlineData("1d")]
+    public void Buyers_pay_little_more_than_the_pools_hold_however_fast_those_usually_refill(string refillTime)
     {
-        // The two pools hold 1M USD of dollars together.
-        string[] sales = [.. SlowTheft[..^1], "thief.maxLoanDiscount=0", "*-pool.liquidity=1M USD"];
-        double GetLoss(string refillTime) =>
-            Run([.. sales, "thief.sellImpact=5 %", $"*-pool.refillTime={refillTime}"])("thief.liquidityLoss");
+        // The two pools hold 1M USD of dollars together. The theft passes 2 % of the backing before the sales begin.
+        string[] sales = [.. SlowTheft[..^1], "thief.at=30m", "thief.maxLoanDiscount=0", "*-pool.liquidity=1M USD"];
 
-        Assert.InRange(1e6, GetLoss("1d"), GetLoss("1s"));
+        var mean = Run([.. sales, "thief.sellImpact=5 %", $"*-pool.refillTime={refillTime}"]);
+
+        Assert.InRange(mean("thief.proceeds"), 0.9e6, 1.25e6);
     }
 
     [Fact]
@@ -163,10 +169,11 @@ public sealed class StolenTokenScenarioTests : IDisposable
     [Fact]
     public void A_later_crash_does_not_reduce_the_loss_of_holders()
     {
-        const string Crash = "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %, recovery: 24h}";
+        const string Crash =
+            "\n    - {at: 90m, shock: price-jump, market: wrapped, size: -80 %, fall: 40m, recovery: 24h}";
         var mean = CampaignRun.Means(Load(Text + Crash, "thief.pace=0 USD/s"));
 
-        AssertNear(100_000 * (Par - FairPrice), mean("thief.holderLoss"));
+        AssertNear(100e6 - LenderLoss, mean("thief.holderLoss"));
     }
 
     [Fact]

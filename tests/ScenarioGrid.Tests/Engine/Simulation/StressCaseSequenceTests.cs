@@ -82,7 +82,8 @@ public class StressCaseSequenceTests
                 twap: {kind: twap-oracle, venue: pool, window: 30m}
                 vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD, policy: top-up}
               stress:
-                - {at: 1h, shock: price-jump, recovery: 24h, market: eth, size: -40 %, severity: {{severity}}}
+                - {at: 1h, shock: price-jump, fall: 40m, recovery: 24h, market: eth, size: -40 %,
+                   severity: {{severity}}}
             objectives:
               robustness: minimise vaults.badDebt.es95
             limits: [{{(limit is null ? "" : $"vaults.badDebt.mean < {limit}")}}]

@@ -58,7 +58,7 @@ public class SubstituteInstanceTests
             vaults: {kind: cdp-lending, oracle: twap, router: pool, debt: 60M USD, policy: top-up}
           correlations: [{between: [eth, btc], correlation: 0.8}]
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -40 %, recovery: 24h}
+            - {at: 1h, shock: price-jump, market: eth, size: -40 %, fall: 40m, recovery: 24h}
         objectives:
           robustness: minimise vaults.badDebt.es95
           scalability: minimise eth.price.mean

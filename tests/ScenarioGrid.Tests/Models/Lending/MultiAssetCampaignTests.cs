@@ -113,7 +113,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
             + "oracles: {ETH: eth-feed, STETH: steth-feed, USDC: usdc-feed}, "
             + "routers: {ETH: eth-pool, STETH: steth-pool, USDC: usdc-pool}";
         var means = CampaignRuns.RunMeans(
-            Load(Lender, "  stress: [{shock: price-jump, market: usdc, size: -8 %, recovery: 24h}]"));
+            Load(Lender, "  stress: [{shock: price-jump, market: usdc, size: -8 %, fall: 40m, recovery: 24h}]"));
 
         Assert.Equal(375_000, means("aave.liquidated.USDC"), 100.0);
         Assert.Equal(0, means("aave.liquidated.ETH"));
@@ -142,7 +142,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     public void The_oracle_of_a_factor_can_be_swept_and_referred_to()
     {
         var campaign = Load(Aave + ", policy: passive", """
-              stress: [{shock: price-jump, market: aave.routers.STETH.market, size: -5 %, recovery: 24h}]
+              stress: [{shock: price-jump, market: aave.routers.STETH.market, size: -5 %, fall: 40m, recovery: 24h}]
             sweep:
               aave.oracles.STETH: [steth-feed, eth-feed]
               aave.oracles.STETH.deviation: [0.5 %]
@@ -159,7 +159,8 @@ public sealed class MultiAssetCampaignTests : IDisposable
     public void A_loop_of_a_pegged_token_survives_a_jump_of_the_underlying()
     {
         const string Peg = "kind: peg-market, underlying: eth, par: 2500 USD, spot: 2500 USD";
-        const string Rise = "  stress: [{at: 10m, shock: price-jump, market: eth, size: +15 %, recovery: 24h}]";
+        const string Rise =
+            "  stress: [{at: 10m, shock: price-jump, market: eth, size: +15 %, fall: 40m, recovery: 24h}]";
         var means = CampaignRuns.RunMeans(Load(Aave + ", policy: passive", Rise, stakedMarket: Peg));
 
         Assert.Equal(0, means("aave.liquidated"));
@@ -185,7 +186,7 @@ public sealed class MultiAssetCampaignTests : IDisposable
     public void The_terms_of_an_asset_replace_those_of_a_lender_with_one_pair(
         string kind, string direct, string perAsset)
     {
-        const string Fall = "  stress: [{shock: price-jump, market: eth, size: -15 %, recovery: 24h}]";
+        const string Fall = "  stress: [{shock: price-jump, market: eth, size: -15 %, fall: 40m, recovery: 24h}]";
         var expected = CampaignRuns.RunMeans(Load($"{Pair}{kind}, {direct}", Fall, OnePair));
         var actual = CampaignRuns.RunMeans(Load($"{Pair}{kind}, assets: {{WETH: {{{perAsset}}}}}", Fall, OnePair));
 

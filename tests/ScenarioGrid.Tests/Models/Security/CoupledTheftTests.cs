@@ -35,9 +35,9 @@ public class CoupledTheftTests
     {
         var mean = Run("bridge.bucketCapacity=100M USD", "theft.laundering=0");
 
-        Assert.True(mean("theft.profit") > 5e6);
+        Assert.True(mean("theft.profit") > 60e6 + 5e6);
         Assert.Equal(60e6, mean("theft.holderLoss"), 0.2e6);
-        Assert.Equal(60e6 + mean("theft.profit"), mean("theft.valueStolen"), 0.2e6);
+        Assert.Equal(mean("theft.profit"), mean("theft.valueStolen"), 0.2e6);
         Assert.Equal(mean("theft.valueStolen"), mean("theft.victimLoss"), 0.2e6);
     }
 
@@ -93,7 +93,8 @@ public class CoupledTheftTests
     public void The_peak_of_a_real_fall_remains_after_the_recovery()
     {
         // The oracle ignores the fall, so nothing is liquidated. The full cap of 9M USD keeps 1 % of its value.
-        var mean = Run("scenario.stress=[{at: 1h, shock: price-jump, market: token, size: -99 %, recovery: 10m}]");
+        var mean = Run(
+            "scenario.stress=[{at: 1h, shock: price-jump, market: token, size: -99 %, fall: 40m, recovery: 10m}]");
 
         Assert.Equal(mean("lender.debt") - 90e3, mean("lender.peakBadDebt"), 20e3);
         Assert.Equal(0, mean("lender.badDebt"));

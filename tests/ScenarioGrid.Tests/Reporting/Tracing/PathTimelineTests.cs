@@ -96,7 +96,8 @@ public class PathTimelineTests
     public void The_reported_start_of_a_shock_includes_the_jitter_of_the_path()
     {
         var plan = Plan(
-            "hourlyLoss: 0 USD", "{name: crash, at: 3h, shock: price-jump, market: eth, jitter: 1d, recovery: 24h}");
+            "hourlyLoss: 0 USD",
+            "{name: crash, at: 3h, shock: price-jump, market: eth, jitter: 1d, fall: 40m, recovery: 24h}");
         var crash = plan.GetSchedule([]).Of("crash");
         var onsets = Enumerable.Range(0, 20).Select(path => plan.GetOnset(crash, path)).ToArray();
         Assert.All(onsets.Index(), onset =>

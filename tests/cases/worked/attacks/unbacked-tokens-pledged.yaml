@@ -1,9 +1,9 @@
 # Who pays for an unnoticed theft if a lender accepts all the tokens?
-# A thief mints 25M tokens beside 100M that are backed by 100M USD. Each is then worth 0.80, so holders lose 20M.
-# The lender pays 0.90 for each, and loses 2.5M.
-# ordinary: theft.holderLoss 19600000 20400000
+# A thief mints 25M tokens beside 100M that are backed by 100M USD, and could have withdrawn 25M USD instead.
+# Each token is then worth 0.80. The lender pays 0.90 for each, and loses 2.5M. Holders bear the other 22.5M.
+# ordinary: theft.holderLoss 22050000 22950000
 # ordinary: theft.lenderLoss 2450000 2550000
-# ordinary: theft.victimLoss 22050000 22950000
+# ordinary: theft.victimLoss 24500000 25500000
 version: 1
 campaign: unbacked-tokens-pledged
 paths: 8

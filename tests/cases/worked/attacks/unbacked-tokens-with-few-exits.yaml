@@ -1,11 +1,12 @@
 # Who pays for an unnoticed theft if the lender has only 9M USD, and the pool 100M a side?
-# A thief mints 25M tokens beside 100M that are backed by 100M USD. Each is then worth 0.80, so holders lose 20M.
+# A thief mints 25M tokens beside 100M that are backed by 100M USD. Each is then worth 0.80.
 # The lender takes 10M tokens at 0.90, and loses 1M. The pool pays 100M * 15 / 115 = 13.04M for the other 15M. That is
-# 1.96M below the market price, and 1.04M above their worth.
-# shortage: theft.holderLoss 19600000 20400000
+# 1.96M below the market price, and 1.04M above their worth. The thief could have withdrawn 25M USD instead, so holders
+# bear the other 22.96M.
+# shortage: theft.holderLoss 22500000 23420000
 # shortage: theft.lenderLoss 970000 1030000
 # shortage: theft.liquidityLoss 990850 1095200
-# shortage: theft.victimLoss 21599000 22481000
+# shortage: theft.victimLoss 24500000 25500000
 # shortage: theft.shortfall 1859200 2054800
 version: 1
 campaign: unbacked-tokens-with-few-exits

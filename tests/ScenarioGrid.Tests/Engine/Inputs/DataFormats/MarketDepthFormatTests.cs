@@ -17,7 +17,7 @@ public sealed class MarketDepthFormatTests : IDisposable
             lending: {kind: cdp-lending, chain: chain, oracle: feed, router: subject, debt: 20M USD, cohorts: 16,
               policy: top-up}
           stress:
-            - {at: 1h, shock: price-jump, market: eth, size: -25 %, recovery: 24h}
+            - {at: 1h, shock: price-jump, market: eth, size: -25 %, fall: 40m, recovery: 24h}
 
         """;
 
