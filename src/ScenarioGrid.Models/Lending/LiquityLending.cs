@@ -463,11 +463,15 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         var seizableValuePerPosition = seizable * context.MarketPrice / position.Debt * position.Size;
         var reward = p.GasCompensation + seizableValuePerPosition * p.GasShare;
         var allowed = position.IsLiquidatable & context.CanAct & (reward >= context.GasCost);
-        var share = GetClosableShare(context, pool, position);
-        share = Vec.Where(allowed, Vec.Select(isBelowMinimum, share, Vec.Min(share, GetCoveredShare(pool, position))));
+        var eligibleShare = Vec.Select(isBelowMinimum, 1, GetCoveredShare(pool, position));
+        var share = Vec.Where(allowed, Vec.Min(GetClosableShare(context, pool, position), eligibleShare));
 
+        // Keepers are not late for a position that the contract does not let them liquidate.
+        var eligibleDebt = Vec.Where(position.IsLiquidatable, eligibleShare * position.Debt);
+        var lateBefore = context.UnliquidatedDebt;
         var bypassesPool = (context.RecoveryRatio > 0) & (value <= position.Debt);
         var (closedDebt, collateral) = context.Seize(ref position, share);
+        context.UnliquidatedDebt = lateBefore + Vec.Max(eligibleDebt - closedDebt, 0);
         var seized = share * seizable;
         var claim = collateral - seized;
         var forKeeper = seized * p.GasShare;
@@ -488,7 +492,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
     {
         const double RoundingError = 1e-9;
         var positions = Vec.Max(Vec.Floor(position.Debt / position.Size + 0.5), 1);
-        var share = pool.Coins / position.Debt;
+        var share = Vec.Min(pool.Coins / position.Debt, 1);
         return Vec.Min(Vec.Floor(share * positions + RoundingError) / positions, share);
     }
 

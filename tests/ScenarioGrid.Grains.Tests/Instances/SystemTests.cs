@@ -63,6 +63,21 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Fact]
+    public async Task A_long_tail_collateral_faces_a_flash_crash_with_and_without_the_theft()
+    {
+        await _system.AddAllAsync();
+        await _system.AddBookAsync(
+            "thin", "ethereum", "asset,price,threshold,bonus,follows\nCRV,0.5,0.7,0.05,CRV\nUSDC,1,0,0,USD",
+            Header + "a,CRV,1000000,0\na,USDC,0,300000");
+
+        var campaign = await _system.BindAsync(await _system.WriteAsync());
+
+        var names = campaign.StressCases.All.Select(stressCase => stressCase.Name);
+        Assert.Equal(2, names.Count(name => name.Contains("crv-crash.fall", StringComparison.Ordinal)));
+        Assert.DoesNotContain(names, name => name.Contains("eth-crash.fall", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Each_chain_gets_the_lowest_depth_that_its_lenders_state()
     {
         const string Positions = "account,asset,supplied,borrowed\na,WETH,1000,0\na,USDC,0,400000";

@@ -184,7 +184,7 @@ public class StolenFundsSaleTests
             scene.Step();
         }
 
-        Assert.Equal([538058.13362446555, 200], new[] { Value(scene.Attack.Profit), Value(scene.Attack.Held) });
+        Assert.Equal([538058.13362446602, 200], new[] { Value(scene.Attack.Profit), Value(scene.Attack.Held) });
     }
 
     private static double Value(Lane lane) => lane.Span[0];

@@ -320,6 +320,9 @@ public sealed class BookSide<TSide>(BookParameters p) : Part
             var net = Vec.Min(maxInput, IsAsk ? pool.Gamma * size : pool.Input(size));
             size -= pool.Uncross(IsAsk, net, pool.Output(IsAsk, net), price, size, fair, ref flows);
             pool.RecordFill(IsAsk, inputReserve + net);
+
+            // A rounding error of the pool's output must not remain as the best quote, far from the pool's price.
+            size = Vec.Where((maxInput <= 0) | (size > EmptyTolerance * pool.X), size);
         }
     }
 

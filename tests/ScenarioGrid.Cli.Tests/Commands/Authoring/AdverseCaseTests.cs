@@ -44,8 +44,8 @@ public sealed class AdverseCaseTests : IDisposable
     }
 
     /// <summary>
-    /// A fall of 40 % leaves a loan at an LTV of 77 % with 78 % of its debt, and one at 62.5 % with 96 %. In 15 minutes,
-    /// a depth of 300k USD absorbs only the weakest few loans of 4.1M USD. The limit is 41k USD.
+    /// A fall of 40 % leaves collateral for 78 % of a loan at an LTV of 77 %, and for 96 % of one at 62.5 %. A depth of
+    /// 300k USD absorbs only a few of the loans of 4.1M USD in 15 minutes. The limit is 41k USD.
     /// </summary>
     [Theory]
     [InlineData("long-tail-high-lltv", true)]
@@ -56,7 +56,7 @@ public sealed class AdverseCaseTests : IDisposable
             "morpho --accept CRV=5M --depth CRV=300k", GetBook(book), "--set", "current={}", "--set", "change={}");
 
         int[] expected = fails ? [ExitCode.LimitViolated] : [ExitCode.Ok, ExitCode.Undecided];
-        Assert.Contains(ended.Code, expected);
+        Assert.Contains(ended.Exit, expected);
         Assert.True(!fails || ended.Out.Contains("CRV flash crash", StringComparison.Ordinal), ended.Out);
     }
 

@@ -158,6 +158,30 @@ public sealed class StarterCampaignTests : IDisposable
         Assert.Matches(" steth: .*assetClass: pegged, impactDepth: 390M USD", text);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("--change 1INCH.threshold=0.6")]
+    public async Task Only_long_tail_tokens_face_a_flash_crash_and_it_has_no_other_stress(string options)
+    {
+        var text = await InitAsync(options.Split(' ', StringSplitOptions.RemoveEmptyEntries));
+
+        var flashCrash = Assert.Single(text.Split('\n'), line => line.Contains("fall: 15m", StringComparison.Ordinal));
+        Assert.Equal("    - {token-1inch-crash.fall: 15m, token-1inch-crash.size: -40 %}", flashCrash);
+    }
+
+    [Theory]
+    [InlineData("major", false)]
+    [InlineData("long-tail", true)]
+    public async Task The_class_in_the_file_of_markets_decides_on_the_flash_crash(string assetClass, bool hasFlashCrash)
+    {
+        await File.WriteAllTextAsync(
+            _folder["m.yaml"], $"scenario: {{instances: {{btc: {{kind: gbm-market, assetClass: {assetClass}}}}}}}");
+
+        var text = await InitAsync("--markets", _folder["m.yaml"]);
+
+        Assert.Equal(hasFlashCrash, text.Contains("btc-crash.fall: 15m", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task A_fitted_market_gets_a_class_unless_it_has_one()
     {

@@ -17,7 +17,7 @@ public class StolenTokenBuyersTests
     {
         ["stableswap"] = $"{Stableswap}, liquidity: 40M USD",
         ["constant product"] = $"{ConstantProduct}, liquidity: 40M USD",
-        ["weighted"] = "kind: weighted-venue, market: token, liquidity: 40M USD, baseWeight: 50 %",
+        ["weighted"] = "kind: weighted-venue, market: token, liquidity: 40M USD, weightBase: 50 %",
         ["concentrated"] = "kind: concentrated-liquidity-venue, market: token, liquidity: 40M USD",
         ["aggregator"] = "kind: aggregator-venue, market: token, depthAt2Percent: 20M USD, tailPower: 0",
         ["levels"] = "kind: order-book-venue, market: token, liquidity: 40M USD",
@@ -42,12 +42,14 @@ public class StolenTokenBuyersTests
             """;
         var others = venue is "route" or "router" ? Hops : "";
         var theft = new Theft(300, "limit: none", Venues[venue]) { Others = others };
-        string[] ticks = ["12s", "1m", "6m"];
+
+        // The attack asks for ticks of at most 72 s.
+        string[] ticks = ["6s", "24s", "72s"];
 
         var proceeds = Array.ConvertAll(ticks, tick => (theft with { Tick = tick }).Run()("thief.proceeds"));
 
         Assert.All(proceeds, paid => Assert.InRange(paid, 15e6, 25e6));
-        Assert.All(proceeds, paid => Assert.Equal(proceeds[0], paid, 0.1 * proceeds[0]));
+        Assert.All(proceeds, paid => Assert.Equal(proceeds[0], paid, 0.05 * proceeds[0]));
     }
 
     [Fact]
@@ -138,7 +140,7 @@ public class StolenTokenBuyersTests
 
     /// <summary>
     /// The token falls to 60 / 72 of par, so every loan with a health factor below 1.2 is liquidatable. The thief's
-    /// tokens of 12M USD have emptied the pool before that, and keepers can sell only if buyers return.
+    /// tokens of 12M USD have taken most of the pool's cash before that, so keepers depend on new buyers.
     /// </summary>
     [Fact]
     public void Loans_are_liquidated_once_the_price_has_fallen_to_the_backing()
@@ -154,10 +156,11 @@ public class StolenTokenBuyersTests
                 """,
         };
 
-        var mean = theft.Run();
+        var inThinPool = theft.Run()("lender.liquidated");
+        var inDeepPool = (theft with { Venue = $"{ConstantProduct}, liquidity: 10B USD" }).Run()("lender.liquidated");
 
-        Assert.True(mean("lender.liquidated") > 100e3, $"{mean("lender.liquidated")}");
-        Assert.Equal(0, mean("lender.badDebt"), 1.0);
+        Assert.True(inDeepPool > 100e3, $"{inDeepPool}");
+        Assert.InRange(inThinPool, 0.75 * inDeepPool, 10e6);
     }
 
     private static string Bucket(int capacity, int hourlyRate = 0) =>

@@ -139,14 +139,16 @@ public sealed class StolenTokenScenarioTests : IDisposable
     [Fact]
     public void The_three_losses_add_up_to_the_theft_and_agree_with_the_victims_books()
     {
-        var mean = Run();
+        var mean = Run("thief.pace=1M USD/s", "thief.sellImpact=50 %");
 
         AssertNear(100e6, mean("thief.victimLoss"));
         AssertNear(FairPrice, mean("wrapped.price"), tolerance: 1e-3);
         AssertNear(LenderLoss, mean("thief.lenderLoss"));
         AssertNear(100e6 - LenderLoss - mean("thief.liquidityLoss"), mean("thief.holderLoss"));
         AssertNear(mean("pair.attackBadDebt") + mean("multi.attackBadDebt"), mean("thief.lenderLoss"), 0.02);
-        Assert.True(mean("thief.liquidityLoss") > 1e6);
+
+        // Pools with 200M USD of cash pay at most 200M * 45 / 245 = 36.7M for tokens that are worth 30M.
+        Assert.InRange(mean("thief.liquidityLoss"), 1e6, 6.8e6);
     }
 
     [Theory]
