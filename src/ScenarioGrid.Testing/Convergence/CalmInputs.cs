@@ -45,7 +45,10 @@ internal sealed class CalmInputs(ComponentCatalog catalog)
     public ComponentKind? FindSource(ComponentKind kind, PortInfo input)
     {
         var slots = input.Route!.Slots;
-        var ports = kind.Ports.Where(port => port.Route?.Slots.SequenceEqual(slots) == true).ToArray();
+
+        // Venues read the backing of a token if it has one, which does not make their usual market a pegged token.
+        var ports = kind.Ports.Where(port => port.Route?.Slots.SequenceEqual(slots) == true)
+            .Where(port => kind.IsAttack || port.Route!.Port is not ("dilutedBacking" or "fairPrice")).ToArray();
         var isOracle = slots[^1] is "oracle" or "feed" or "sources";
         var sources = catalog.Components.Values.Where(source => ports.Any(port => HasPort(source, port)));
 

@@ -152,7 +152,7 @@ public class LoansTests
     [InlineData("compound-lending", 26951037.583969515, 18364825.705949865, 874876.591975027)]
     [InlineData("maker-lending", 2717515.5569969756, 23220376.726748884, 27559802.197808824)]
     [InlineData("maker-flip", 445361.2780008375, 13173143.92348369, 20581367.15029214)]
-    [InlineData("liquity-lending", 0, 39903348.12603969, 9746540.811793258)]
+    [InlineData("liquity-lending", 0, 39903348.37564413, 9744908.077079352)]
     public void A_fixed_seed_gives_the_pinned_result(string kind, double badDebt, double debt, double profit)
     {
         var rig = new LendingRig(Create(kind), count: 60);
