@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -29,6 +30,16 @@ internal sealed class RunInput
     {
         command.Arguments.Add(Run);
         CommonOptions.AddTo(command, Runs, Cluster);
+    }
+
+    /// <summary>Warns that a run of another engine is described and replayed with this engine's defaults.</summary>
+    public static void WarnOfOtherEngine(RunFolder folder, Terminal terminal)
+    {
+        if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
+        {
+            terminal.WriteMessage($"{folder.Id} was computed by version {folder.Manifest.Engine}, whose defaults and "
+                + "models may differ from those of this version; run the campaign again to be sure");
+        }
     }
 
     /// <summary>Opens the run after fetching any missing results from the cluster.</summary>

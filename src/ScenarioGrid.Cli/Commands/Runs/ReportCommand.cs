@@ -40,6 +40,7 @@ internal static class ReportCommand
         {
             var terminal = new Terminal(noColor: true);
             using var folder = await run.OpenAsync(parsed, terminal, stop);
+            RunInput.WarnOfOtherEngine(folder, terminal);
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
             var outcome = await Cancellable.RunAsync(
                 () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);

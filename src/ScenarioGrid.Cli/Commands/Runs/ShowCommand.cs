@@ -30,6 +30,7 @@ internal static class ShowCommand
             CommonOptions.Require(
                 !parsed.GetValue(details) || format == "table", $"--details cannot be used with --output {format}");
             using var folder = await run.OpenAsync(parsed, terminal, stop);
+            RunInput.WarnOfOtherEngine(folder, terminal);
             if (parsed.GetValue(details))
             {
                 var outcome = await Cancellable.RunAsync(() => StoredRun.Analyse(folder), stop);

@@ -102,6 +102,7 @@ public static class TraceCommand
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
+        RunInput.WarnOfOtherEngine(folder, terminal);
         var cell = CellName.Find(folder, name);
         var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
         return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadBaseCase(folder, cell));

@@ -152,9 +152,9 @@ public class RunSummaryTests
               tick: 1h
               instances: {eth: {kind: gbm-market}}
               stress:
-                - {name: crash, at: 6h, shock: price-jump, market: eth, size: -30 %, fall: 40m, recovery: 0s}
+                - {name: crash, at: 6h, shock: price-jump, market: eth, size: -30 %, recovery: 0s}
                 - {at: 1h, jitter: 1h, shock: volatility, market: eth, multiple: 2}
-                - {name: unused, at: 9h, severity: 0, shock: price-jump, market: eth, size: +10 %, fall: 40m}
+                - {name: unused, at: 9h, severity: 0, shock: price-jump, market: eth, size: +10 %}
             sweep: {volatility.multiple: [2, 3]}
             """);
 
