@@ -66,6 +66,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     public async Task A_long_tail_collateral_faces_a_flash_crash_with_and_without_the_theft()
     {
         await _system.AddAllAsync();
+        await _system.AddPoolAsync("crv-pool", "ethereum", "CRV");
         await _system.AddBookAsync(
             "thin", "ethereum", "asset,price,threshold,bonus,follows\nCRV,0.5,0.7,0.05,CRV\nUSDC,1,0,0,USD",
             Header + "a,CRV,1000000,0\na,USDC,0,300000");
