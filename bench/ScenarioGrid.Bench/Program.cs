@@ -17,6 +17,8 @@ return args switch
     ["search", var folder] => SearchCheck.Run(folder),
     ["book", .. var rest] => BookImport.Run(
         ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
+    ["accounts", var folder, .. var rest] =>
+        OptionAccountCosts.Run(ReferenceRun.GetIntOption(rest, "--accounts", 10_000), folder),
     ["options"] => OptionRun.Run(),
     ["kernels", .. var rest] => KernelBenchmarks.Run(rest),
     _ => Usage(),
@@ -35,6 +37,7 @@ static int Usage()
                bench critical-path FILE [WORKERS...]                                      bound the speed-up
                bench search RUN_FOLDER                                                    compare search with full run
                bench book [--accounts N] [--rows N]                                       load and reduce a book
+               bench accounts FOLDER [--accounts N]                                       time an options exchange
                bench options                                                              time option pricing
                bench kernels [BenchmarkDotNet options]                                    time the numerical kernels
         """);

@@ -78,7 +78,8 @@ step "the commands of the documentation work in an empty folder"
 (cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
   node tests/docs/run-page.mjs --replace "\"$release\"=\"$version\"" \
   README.md docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in}.md \
-  docs/how-to/{change-a-margin-or-a-cap,stress-an-options-portfolio,rebalance-a-portfolio}.md "$@")
+  docs/how-to/{change-a-margin-or-a-cap,change-a-portfolio-margin}.md \
+  docs/how-to/{stress-an-options-portfolio,rebalance-a-portfolio}.md "$@")
 
 step "the sample component works in explain and run"
 plugin=(--plugin "$work/build/bin/Cppi/release/Cppi.dll")

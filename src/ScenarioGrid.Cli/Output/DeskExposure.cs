@@ -1,7 +1,9 @@
+using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Kernel.Options;
 using ScenarioGrid.Models.Formulas.Options;
+using ScenarioGrid.Models.Margin.Parts;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -11,7 +13,7 @@ internal sealed record DeskMove(double Price, double Volatility);
 /// <summary>An underlying of a desk, with the Greeks of all accounts before any shock.</summary>
 internal sealed record MarketRisk(DeskMarket Market, DeskGreeks Greeks);
 
-/// <summary>An account of a desk after the shock, under Derive's margin. All amounts are in dollars.</summary>
+/// <summary>An account of a desk after the shock and any change of terms. All amounts are in dollars.</summary>
 /// <param name="Account">The name of the account.</param>
 /// <param name="Equity">The value of the account.</param>
 /// <param name="InitialMargin">The equity that it needs to open positions.</param>
@@ -43,14 +45,18 @@ internal sealed class DeskExposure(DeskBook book, IReadOnlyList<Diagnostic> warn
     /// <summary>The requested move of each underlying, or null if there is no shock.</summary>
     public IReadOnlyList<DeskMove>? Shock { get; init; }
 
-    /// <summary>Whether the accounts' margins are requested.</summary>
-    public bool HasMargin { get; init; }
+    /// <summary>The terms under which the accounts' margins are requested, or null.</summary>
+    public MarginTerms? Terms { get; init; }
 
     /// <summary>The Greeks in each underlying.</summary>
     public IReadOnlyList<MarketRisk> Markets => field ??= [.. book.Markets.Zip(_holdings, Assess)];
 
-    /// <summary>The accounts after the shock, if there is one.</summary>
-    public IReadOnlyList<AccountMargin> Accounts => field ??= [.. book.Accounts.Select(ComputeMargin)];
+    /// <summary>The accounts after any shock, under the proposed terms. It needs <see cref="Terms"/>.</summary>
+    public IReadOnlyList<AccountMargin> Accounts => field ??= ComputeMargins(Terms!.Proposed);
+
+    /// <summary>The same accounts under today's terms.</summary>
+    public IReadOnlyList<AccountMargin> AccountsToday =>
+        field ??= Terms!.HasChanges ? ComputeMargins(Terms.Today) : Accounts;
 
     /// <summary>The profit from the shock in dollars, which is 0 without one.</summary>
     public double Profit => SumProfits(_holdings, Moves);
@@ -59,6 +65,13 @@ internal sealed class DeskExposure(DeskBook book, IReadOnlyList<Diagnostic> warn
     public double NegativeEquity => book.Accounts.Sum(account => Math.Max(-ComputeEquity(account), 0));
 
     private IReadOnlyList<DeskMove> Moves => Shock ?? MoveAll(0, 0);
+
+    /// <summary>Describes how some terms contradict the maintenance margins in a file, or returns null.</summary>
+    public static string? FindMismatch(DeskBook book, OptionMarginParameters terms)
+    {
+        var computed = new DeskExposure(book, []).ComputeMargins(terms).Select(account => account.MaintenanceMargin);
+        return AccountMargins.FindMismatch(book.Accounts.Select(account => account.MaintenanceMargin).Zip(computed));
+    }
 
     /// <summary>Returns the profit in dollars if all underlyings make the same relative moves.</summary>
     public double ComputeProfit(double priceMove, double volatilityMove) =>
@@ -79,16 +92,20 @@ internal sealed class DeskExposure(DeskBook book, IReadOnlyList<Diagnostic> warn
 
     private double ComputeEquity(DeskAccount account) => account.Value + SumProfits(account.Holdings, Moves);
 
-    /// <summary>Adds the margins of an account's underlyings, between which Derive allows no offset.</summary>
-    private AccountMargin ComputeMargin(DeskAccount account)
+    /// <summary>Adds the margins of each account's underlyings, between which Derive allows no offset.</summary>
+    private List<AccountMargin> ComputeMargins(OptionMarginParameters terms)
     {
-        var moved = account.Holdings.Zip(Moves, (held, move) => held.Move(move.Price, move.Volatility)).ToList();
-        var margins = moved.ConvertAll(DeskValuation.ComputeDeriveMargin);
-        return new AccountMargin(
+        OptionDesk Move(DeskMove move, int market) => new([.. book.Accounts.Select(account => account.GetPart(market))
+            .Select(part => part with { Holdings = part.Holdings.Move(move.Price, move.Volatility) })]);
+
+        var moved = Moves.Select(Move).ToList();
+        var margins = moved.ConvertAll(desk => AccountMargins.Compute(desk, terms));
+        var accounts = book.Accounts.Select((account, index) => new AccountMargin(
             account.Name,
             ComputeEquity(account),
-            margins.Sum(margin => margin.Initial),
-            margins.Sum(margin => margin.Maintenance),
-            moved.ConvertAll(held => held.Notional));
+            margins.Sum(market => market[index].Initial),
+            margins.Sum(market => market[index].Maintenance),
+            moved.ConvertAll(desk => desk.Accounts[index].Holdings.Notional)));
+        return [.. accounts];
     }
 }

@@ -15,7 +15,7 @@ internal static class DeskJson
         json.WriteString("time", desk.Book.Time);
         json.WriteNumber("profit", desk.Profit);
         json.WriteNumber("negativeEquity", desk.NegativeEquity);
-        if (desk.HasMargin)
+        if (desk.Terms is not null)
         {
             WriteMargins(json, desk);
         }
@@ -32,6 +32,8 @@ internal static class DeskJson
         var liquidatable = desk.Accounts.Where(account => account.IsLiquidatable).ToList();
         json.WriteNumber("liquidatableValue", liquidatable.Sum(account => account.Notionals.Sum()));
         json.WriteNumber("liquidatableAccounts", liquidatable.Count);
+        json.WriteNumber("requiredMargin", desk.Accounts.Sum(account => account.InitialMargin));
+        json.WriteNumber("requiredMarginToday", desk.AccountsToday.Sum(account => account.InitialMargin));
         json.WriteStartObject("accounts");
         foreach (var account in desk.Accounts)
         {
@@ -72,7 +74,7 @@ internal static class DeskJson
             json.WriteNumber("theta", greeks.Theta);
             json.WriteNumber("priceMove", desk.Shock?[index].Price ?? 0);
             json.WriteNumber("volatilityMove", desk.Shock?[index].Volatility ?? 0);
-            if (desk.HasMargin)
+            if (desk.Terms is not null)
             {
                 json.WriteNumber("liquidatableValue", desk.SumLiquidatableValue(index));
             }

@@ -25,18 +25,56 @@ internal static class DeskPrinter
             ["Underlying", "Price", "Option value", "Delta", "Gamma", "Vega", "Theta"],
             desk.Markets.Select(FormatGreeks)));
         terminal.WriteTable(CreateMatrix(desk));
-        if (desk.HasMargin)
+        if (desk.Terms is { HasChanges: var hasChanges })
         {
-            terminal.WriteTable(new TextTable(
-                desk.Shock is null ? "Derive's margin in USD" : "Derive's margin in USD, after the shock",
-                ["Account", "Equity", "Initial", "Maintenance", "Liquidatable"],
-                desk.Accounts.Select(FormatMargin)));
+            terminal.WriteTable(CreateAccountTable(desk, hasChanges));
+            if (hasChanges)
+            {
+                terminal.WriteTable(CreateChangeTable(desk));
+            }
         }
 
         Terminal.WriteLine();
         terminal.WriteParagraph(StyledText.Faint(Assumptions));
         terminal.WriteParagraph(
             desk.Shock is { } shock ? StyledText.Bold(DescribeShock(desk, shock)) : StyledText.Faint(Advice));
+    }
+
+    /// <summary>Lists all accounts of a desk. Of an exchange's, it lists those with the largest shortfall.</summary>
+    private static TextTable CreateAccountTable(DeskExposure desk, bool hasChanges)
+    {
+        const int MaxAccounts = 20;
+        var title = "Margin in USD" + (hasChanges ? ", under the proposed terms" : "")
+            + (desk.Shock is null ? "" : ", after the shock");
+        IEnumerable<AccountMargin> accounts = desk.Accounts;
+        if (desk.Accounts.Count > MaxAccounts)
+        {
+            accounts = accounts.OrderByDescending(account => Math.Max(account.MaintenanceMargin - account.Equity, 0))
+                .ThenByDescending(account => account.InitialMargin).Take(MaxAccounts);
+            title += $": {MaxAccounts} of {FormatAmount(desk.Accounts.Count)} accounts (--json lists all)";
+        }
+
+        return new TextTable(
+            title, ["Account", "Equity", "Initial", "Maintenance", "Liquidatable"], accounts.Select(FormatMargin));
+    }
+
+    private static TextTable CreateChangeTable(DeskExposure desk)
+    {
+        string[] FormatRow(string label, Func<AccountMargin, double> getValue)
+        {
+            var today = desk.AccountsToday.Sum(getValue);
+            var proposed = desk.Accounts.Sum(getValue);
+            return [label, FormatAmount(today), FormatAmount(proposed), FormatAmount(proposed - today)];
+        }
+
+        string[][] rows =
+        [
+            FormatRow("Initial margin in USD", account => account.InitialMargin),
+            FormatRow("Maintenance margin in USD", account => account.MaintenanceMargin),
+            FormatRow("Liquidatable accounts", account => account.IsLiquidatable ? 1 : 0),
+            FormatRow("Their notional value in USD", account => account.IsLiquidatable ? account.Notionals.Sum() : 0),
+        ];
+        return new TextTable("Effect of the change", ["All accounts", "Today", "Proposed", "Difference"], rows);
     }
 
     private static TextTable CreateMatrix(DeskExposure desk)

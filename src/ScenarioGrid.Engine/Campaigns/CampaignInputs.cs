@@ -73,7 +73,7 @@ public sealed class CampaignInputs
             var (origin, source) = FindOrigin(owner, parameter);
             var isChosen = origin == InputOrigin.File || _assumedKeys.Contains($"{owner.Name}.{parameter.Name}");
             var isDefaultAnInput = !parameter.IsNumericalSetting && !overridden.Contains(parameter.Name);
-            if (parameter.ExclusionReason is null && (isChosen || isDefaultAnInput))
+            if (parameter is { ExclusionReason: null, IsHidden: false } && (isChosen || isDefaultAnInput))
             {
                 yield return new CampaignInput(owner.Name, owner.Kind, parameter, owner.Values[index], origin, source);
             }

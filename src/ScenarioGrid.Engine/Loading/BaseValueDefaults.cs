@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
@@ -18,7 +19,7 @@ internal static class BaseValueDefaults
             foreach (var (index, parameter) in kind.Parameters.Index())
             {
                 if (parameter is { DefaultSource: { } name, ExclusionReason: null }
-                    && instance.Values[index] is Quantity.None)
+                    && instance.Values[index] == parameter.Default)
                 {
                     var source = kind.IndexOf(name);
                     var node = CampaignFile.FindCurrent(root, $"{instance.Name}.{name}");
@@ -47,11 +48,14 @@ internal static class BaseValueDefaults
                 continue;
             }
 
-            foreach (var parameter in kind.Parameters.Where(p => p.DefaultSource is not null))
+            var hasData = kind.DataInputs.Any(input => Find(entry.Value, input.Name) is not null);
+            foreach (var parameter in kind.Parameters.Where(p => FollowsBaseValue(p, hasData)))
             {
                 var source = kind.Parameters[kind.IndexOf(parameter.DefaultSource!)];
                 var before = GetBaseValue(original, entry.Key, source);
-                var isUnset = Find(entry.Value, parameter.Name) is null or SpecScalar { Text: Quantity.NoneText };
+                var written = Find(entry.Value, parameter.Name);
+                var isUnset = written is null
+                    || (written is SpecScalar { Text: Quantity.NoneText } && parameter.Default is Quantity.None);
                 if (isUnset && before.Text != GetBaseValue(changed, entry.Key, source).Text)
                 {
                     settings[$"scenario.instances.{entry.Key}.{parameter.Name}"] = before;
@@ -62,22 +66,32 @@ internal static class BaseValueDefaults
         return settings;
     }
 
-    /// <summary>Returns the kind of an instance that has no input data and had the same kind before, or null.</summary>
+    /// <summary>Returns true if a parameter takes a base value. Hidden ones describe input data.</summary>
+    private static bool FollowsBaseValue(ParameterInfo parameter, bool hasData) =>
+        parameter.DefaultSource is not null && (hasData ? parameter.FollowsBaseValueWithData : !parameter.IsHidden);
+
+    /// <summary>Returns the kind of an instance that had the same kind before, or null.</summary>
     private static ComponentKind? FindUnchangedKind(SpecMap original, SpecEntry instance, ComponentCatalog catalog)
     {
         var name = (Find(instance.Value, "kind") as SpecScalar)?.Text;
         var nameBefore = (Find(original, "scenario", "instances", instance.Key, "kind") as SpecScalar)?.Text;
-        var kind = name is not null && name == nameBefore ? catalog.Components.GetValueOrDefault(name) : null;
-        return kind?.DataInputs.All(input => Find(instance.Value, input.Name) is null) == true ? kind : null;
+        return name is not null && name == nameBefore ? catalog.Components.GetValueOrDefault(name) : null;
     }
 
     private static SpecScalar GetBaseValue(SpecMap root, string instance, ParameterInfo source)
     {
         var written = CampaignFile.FindCurrent(root, $"{instance}.{source.Name}")
             ?? Find(root, "scenario", "instances", instance, source.Name);
-        var defaultText = QuantityFormat.Exact(source.Default, source.Unit!);
-        return written as SpecScalar
-            ?? new SpecScalar(null, "", root.File, root.Line, root.Column, defaultText, isPlain: true, textColumn: 0);
+        SpecScalar Create(string text) =>
+            new(null, "", root.File, root.Line, root.Column, text, isPlain: true, textColumn: 0);
+        if (source.Choices is { } choices)
+        {
+            var choice = written is SpecScalar { Text: var name } ? choices.ToList().IndexOf(name) : source.Default;
+            return Create(choice.ToString(CultureInfo.InvariantCulture));
+        }
+
+        return written as SpecScalar ?? Create(
+            source.Default is Quantity.None ? Quantity.NoneText : QuantityFormat.Exact(source.Default, source.Unit!));
     }
 
     private static SpecNode? Find(SpecNode? node, params ReadOnlySpan<string> keys)

@@ -325,6 +325,10 @@ internal sealed class MeasureBinder
                     owner, SlotNames.GetCandidates(owner, _system.Instances));
             }
         }
+        else if (instance.Kind.FindPort(port) is { ExclusionReason: { } reason })
+        {
+            Report(at, "NO_EFFECT", $"{name} is not measured here, because {reason}", "", []);
+        }
         else if (instance.Kind.FindPort(port) is not { Aggregation: not Aggregation.None, IsList: false } found)
         {
             // If the slot itself has an error, a second one about its measure would not help.

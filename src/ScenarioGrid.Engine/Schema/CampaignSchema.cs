@@ -236,7 +236,7 @@ public sealed partial class CampaignSchema
             }
         }
 
-        foreach (var parameter in kind.Parameters)
+        foreach (var parameter in kind.VisibleParameters)
         {
             properties[parameter.Name] = Parameter(parameter);
             if (parameter.Synonym is { } synonym)

@@ -133,7 +133,8 @@ public sealed class WhatIfInputs
         var main = kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names ?? [];
         var unused = kind.GetInactive(values).Concat(kind.GetOverridden(values)).Select(entry => entry.Parameter);
         return main.Union(written).Except(unused).Select(kind.IndexOf).Where(index => index >= 0)
-            .Where(index => kind.Parameters[index] is { ExclusionReason: null, IsNumericalSetting: false });
+            .Where(index => kind.Parameters[index] is { ExclusionReason: null, IsNumericalSetting: false })
+            .Where(index => !kind.Parameters[index].IsHidden);
     }
 
     /// <summary>Formats a quantity so that it can be typed. A campaign file writes the unit 1/s as /s.</summary>

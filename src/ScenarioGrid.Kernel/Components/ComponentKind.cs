@@ -142,6 +142,9 @@ public sealed class ComponentKind
     /// <summary>Returns the meaning that a <see cref="SlotAttribute"/> gives to a slot, or an empty text.</summary>
     public string DescribeSlot(string slot) => FindSlotAttribute(slot)?.Meaning ?? "";
 
+    /// <summary>The parameters that users are shown.</summary>
+    public IEnumerable<ParameterInfo> VisibleParameters => Parameters.Where(parameter => !parameter.IsHidden);
+
     /// <summary>Returns true if a slot is declared with <see cref="SlotAttribute.IsClient"/>.</summary>
     public bool IsClientSlot(string slot) => FindSlotAttribute(slot)?.IsClient ?? false;
 
@@ -211,7 +214,7 @@ public sealed class ComponentKind
         }
 
         var parameters = ParameterInfo.WithRiskTerms(changes.Parameters);
-        copy._members = new(_members.Value with { Parameters = parameters, Data = items });
+        copy._members = new(_members.Value with { Parameters = parameters, Data = items, Ports = changes.Apply(Ports) });
         copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
             .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
         if (Type.GetCustomAttribute<MultiAssetAttribute>() is { } multiAsset

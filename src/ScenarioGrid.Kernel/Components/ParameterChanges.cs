@@ -4,6 +4,7 @@ namespace ScenarioGrid.Kernel.Components;
 public sealed class ParameterChanges
 {
     private readonly List<ParameterInfo> _parameters;
+    private readonly Dictionary<string, string> _excludedMeasures = new(StringComparer.Ordinal);
 
     internal ParameterChanges(IEnumerable<ParameterInfo> declared) => _parameters = [.. declared];
 
@@ -27,6 +28,11 @@ public sealed class ParameterChanges
     public void Exclude(string name, string reason) =>
         Replace(name, parameter => parameter with { ExclusionReason = reason, Uncertainty = null });
 
+    /// <summary>Withdraws a measure that has no meaning with this data, so that no limit on it can pass.</summary>
+    /// <param name="name">Name of the measure in campaign files.</param>
+    /// <param name="reason">The end of the sentence "NAME is not measured here, because ...".</param>
+    public void ExcludeMeasure(string name, string reason) => _excludedMeasures[name] = reason;
+
     /// <summary>Adds a parameter, whose value the component reads from <see cref="AddedParameters"/>.</summary>
     /// <param name="parameter">
     /// The parameter. Dots in its name, as in "assets.WETH.ltv", stand for nested maps in campaign files. The summary
@@ -42,6 +48,15 @@ public sealed class ParameterChanges
         }
 
         _parameters.Add(parameter);
+    }
+
+    /// <summary>Returns the ports without the measures that were withdrawn.</summary>
+    internal IReadOnlyList<PortInfo> Apply(IReadOnlyList<PortInfo> ports)
+    {
+        PortInfo Withdraw(PortInfo port) => _excludedMeasures.TryGetValue(port.Name, out var reason)
+            ? port with { Aggregation = Aggregation.None, ExclusionReason = reason }
+            : port;
+        return _excludedMeasures.Count == 0 ? ports : [.. ports.Select(Withdraw)];
     }
 
     private void Replace(string name, Func<ParameterInfo, ParameterInfo> change)

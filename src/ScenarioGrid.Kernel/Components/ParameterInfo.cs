@@ -53,6 +53,13 @@ public sealed record ParameterInfo(
     /// <summary>True if the parameter has a <see cref="NumericalSettingAttribute"/>.</summary>
     public bool IsNumericalSetting => Property?.IsDefined(typeof(NumericalSettingAttribute)) == true;
 
+    /// <summary>True if the parameter follows its <see cref="DefaultSource"/> also with input data.</summary>
+    public bool FollowsBaseValueWithData =>
+        Property?.GetCustomAttribute<DefaultsToBaseValueAttribute>()?.AppliesWithData == true;
+
+    /// <summary>True if the parameter only records another's base value, and is not shown to users.</summary>
+    public bool IsHidden => Property?.GetCustomAttribute<DefaultsToBaseValueAttribute>()?.IsHidden == true;
+
     /// <summary>The reason why the parameter has no effect with the instance's data, or null if it has one.</summary>
     public string? ExclusionReason { get; init; }
 

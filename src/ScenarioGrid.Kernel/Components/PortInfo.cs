@@ -30,6 +30,9 @@ public sealed record PortInfo(
     Route? Route, double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset,
     string? InflowAsset, string? OutflowAsset)
 {
+    /// <summary>The reason why the port is no measure with the instance's data, or null.</summary>
+    public string? ExclusionReason { get; init; }
+
     /// <summary>Key of the part that has the port, or null if the part is not in a <see cref="PartMap"/>.</summary>
     public string? Key { get; private init; }
 

@@ -14,6 +14,18 @@ public sealed record DeskHoldings(
     /// <summary>The sizes of all positions, long and short, times the spot price, in dollars.</summary>
     public double Notional => Spot * (GrossOptions + Math.Abs(Coins) + Futures.Sum(future => Math.Abs(future.Size)));
 
+    /// <summary>The net size in coins of the futures and any borrowed coins, for the margin.</summary>
+    public double Perpetuals => Futures.Sum(future => future.Size) + Math.Min(Coins, 0);
+
+    /// <summary>Returns the positions of one or more accounts with the same spot price, without netting any.</summary>
+    public static DeskHoldings Combine(IReadOnlyList<DeskHoldings> parts)
+    {
+        ArgumentNullException.ThrowIfNull(parts);
+        var futures = parts.SelectMany(part => part.Futures);
+        var options = parts.SelectMany(part => part.Options);
+        return new DeskHoldings(parts[0].Spot, parts.Sum(part => part.Coins), [.. futures], [.. options]);
+    }
+
     /// <summary>Returns the holdings after an instant move of all prices and all implied volatilities.</summary>
     /// <param name="priceMove">The relative move of the prices. A fall of 30 % is -0.3.</param>
     /// <param name="volatilityMove">The relative move of the volatilities. A rise from 40 to 60 % is 0.5.</param>

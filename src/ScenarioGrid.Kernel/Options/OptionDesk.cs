@@ -2,7 +2,16 @@ using ScenarioGrid.Kernel.Inputs;
 
 namespace ScenarioGrid.Kernel.Options;
 
-/// <summary>The portfolio of an options desk in one underlying at one time.</summary>
-/// <param name="Equity">The value of the desk in dollars, including its options and coins at their marks.</param>
-/// <param name="Holdings">The positions.</param>
-public sealed record OptionDesk(double Equity, DeskHoldings Holdings) : IInputData;
+/// <summary>The accounts of an options desk or of an exchange, in one underlying at one time.</summary>
+/// <param name="accounts">The accounts. There is at least one, and all have the same spot price.</param>
+public sealed class OptionDesk(IReadOnlyList<OptionAccount> accounts) : IInputData
+{
+    /// <summary>The accounts.</summary>
+    public IReadOnlyList<OptionAccount> Accounts { get; } = accounts;
+
+    /// <summary>The value of all accounts in dollars.</summary>
+    public double Equity { get; } = accounts.Sum(account => account.Equity);
+
+    /// <summary>The positions of all accounts together.</summary>
+    public DeskHoldings Holdings { get; } = DeskHoldings.Combine([.. accounts.Select(account => account.Holdings)]);
+}

@@ -6,8 +6,8 @@ namespace ScenarioGrid.Kernel.Units;
 /// </summary>
 /// <remarks>
 /// The base value is the one under <c>current</c> in the campaign file, or else the one in its scenario. The marked
-/// parameter must have the same unit as the other one, and the declared default <see cref="Quantity.None"/>. It must be
-/// excluded if the instance has input data, which then provides the reference.
+/// parameter must have the same unit as the other one, or be a plain number if that is a choice. Its declared default
+/// stands for "not set", and is usually <see cref="Quantity.None"/>.
 /// </remarks>
 /// <param name="parameter">Name of the other parameter in campaign files.</param>
 [AttributeUsage(AttributeTargets.Property)]
@@ -15,4 +15,13 @@ public sealed class DefaultsToBaseValueAttribute(string parameter) : Attribute
 {
     /// <summary>Name of the other parameter in campaign files.</summary>
     public string Parameter { get; } = parameter;
+
+    /// <summary>
+    /// True if the parameter also applies to an instance with input data. Otherwise it must be excluded there, because
+    /// the data provides the reference.
+    /// </summary>
+    public bool AppliesWithData { get; init; }
+
+    /// <summary>True if the parameter only records the base value, so that users are not shown it.</summary>
+    public bool IsHidden { get; init; }
 }

@@ -54,10 +54,15 @@ namespace ScenarioGrid.Models.Margin;
 /// fund and the vault sum to the money paid in less gas.
 /// </para>
 /// <para>
-/// The cohorts are the rows of a file of positions, or are generated at the initial mark price. They do not change with
-/// initialMargin unless tradersAdapt is true. The model assumes that traders do not open or close positions
-/// voluntarily, and that orders fill at the tick's average price.
+/// The cohorts are the rows of a file of positions, or are generated at the initial mark price. The model assumes that
+/// traders do not open or close positions voluntarily, and that orders fill at the tick's average price. Before the
+/// start, accounts can respond to the terms. R is an account's initial margin, and R0 that under today's terms:
 /// </para>
+/// <code>
+/// tradersAdapt, R below R0   equity * R / R0
+/// tradersAdapt, R above R0   max(equity, R * min(equity / R0, 1))
+/// withdrawingAccounts        the largest on each side keep at most max(R, withdrawalMargin * value of the positions)
+/// </code>
 /// <para>
 /// Source: dYdX v4 (liquidations, insurance fund, deleveraging, launch parameters), Hyperliquid (isolated margin,
 /// ranking, backstop vault), Derive (funding). Traders' leverage and behaviour are assumed.

@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Options;
+using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
@@ -33,6 +35,13 @@ namespace ScenarioGrid.Models.Margin;
 /// accounts.
 /// </para>
 /// <para>
+/// With a file of positions, its accounts replace the generated traders. Each option starts at its own quote, and is
+/// not relisted. No account hedges, and dated futures count as perpetuals. Before the start, the accounts can respond
+/// to the margin terms as in <c>perpetual-margin</c>. Today's terms are those under current, or else in the scenario.
+/// With a file, tradersAdapt is false by default. Generated traders have always adapted, because each holds a multiple
+/// of its initial margin.
+/// </para>
+/// <para>
 /// Market makers and liquidators hedge at any cost. They are charged the difference between the market price and the
 /// average price of their trade on the venue's bids or asks (see <see cref="HedgePrices"/>). The charge is at least 0
 /// and at most the whole price, which is also the charge for tokens beyond all depth. If the hedges far exceed the
@@ -42,7 +51,7 @@ namespace ScenarioGrid.Models.Margin;
 /// </para>
 /// <para>
 /// Source: Derive (auctions, socialised losses), Hyperliquid (deleveraging). The mix of traders is assumed. Margin
-/// calls and interest are not modelled.
+/// calls, interest, open orders, further underlyings and other collateral are not modelled.
 /// </para>
 /// </remarks>
 /// <example><code>
@@ -97,6 +106,14 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     /// <summary>Number of accounts per kind of trader. They differ in their collateral buffer.</summary>
     private readonly int _accountsPerKind;
 
+    /// <summary>Number of the first accounts, which hold the market makers' options. It is 0 with a file.</summary>
+    private readonly int _makerAccounts;
+
+    /// <summary>Buffers with a value for each account. A file has too many for the stack.</summary>
+    private readonly Vec[] _initialMargins;
+    private readonly Vec[] _maintenanceMargins;
+    private readonly Vec[] _takenShares;
+
     private bool _isMarginUpdateDue;
     private bool _isHedgeDue;
     private double _auctionProgress;
@@ -107,18 +124,36 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     public PortfolioMargin(Parameters p)
     {
         _p = p;
-        _accountsPerKind = (int)p.Traders.Levels;
-        _traders = new(p.Book, p.Traders, p.Margin.MarginModel == MarginModel.Isolated);
-        Book = new(p.Book);
+        _accountsPerKind = p.Positions is null ? (int)p.Traders.Levels : 1;
+        _makerAccounts = p.Positions is null ? _accountsPerKind : 0;
+        _traders = p.Positions is null
+            ? new(p.Book, p.Traders, p.Margin.MarginModel == MarginModel.Isolated)
+            : OptionTraders.Get(p.Positions);
+        Book = new(p.Book, p.Positions is null ? null : ListedChain.Get(p.Positions));
         Margin = new(p.Margin);
         PriceCheck = new(p.PriceCheck);
         OptionAccounts = new(p.Accounts, _traders, _accountsPerKind);
         Maintenance = Lane.State<Usd>(0, _traders.Kinds * _accountsPerKind);
         IsInAuction = FlagLane.State(false, Maintenance.Rows);
+        _initialMargins = new Vec[Maintenance.Rows];
+        _maintenanceMargins = new Vec[Maintenance.Rows];
+        _takenShares = new Vec[Maintenance.Rows];
     }
 
-    public sealed record Parameters
+    public sealed record Parameters : IDataDependentParameters, IConstrainedParameters
     {
+        /// <summary>
+        /// File of real accounts that replace the generated traders, with the quotes of their options, as in
+        /// <c>{file: accounts.csv, quotes: quotes.csv}</c>.
+        /// </summary>
+        public OptionDesk? Positions { get; init; }
+
+        /// <summary>The response of a file's accounts to the terms. Generated traders have always adapted.</summary>
+        public OpeningEquityParameters Opening { get; init; } = new() { TradersAdapt = true };
+
+        /// <summary>The terms under which a file's accounts were opened.</summary>
+        public TodayTerms Today { get; init; } = new();
+
         /// <summary>Listed options.</summary>
         public OptionBookParameters Book { get; init; } = new();
 
@@ -153,6 +188,86 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         /// </summary>
         [DelaysNoLosses]
         [Bounds(1, 604_800)] public Quantity<Second> AuctionTime { get; init; } = new(300);
+
+        /// <inheritdoc/>
+        public void Adapt(ParameterChanges changes)
+        {
+            ArgumentNullException.ThrowIfNull(changes);
+            var accounts = Positions!.Accounts;
+            var sizes = accounts.SelectMany(account => account.Holdings.Options.Select(option => option.Size)
+                .Append(account.Holdings.Perpetuals)).ToList();
+            var largerSide = Math.Max(sizes.Sum(size => Math.Max(size, 0)), sizes.Sum(size => Math.Max(-size, 0)));
+            changes.SetDefault("openInterest", Math.Clamp(largerSide * Positions.Holdings.Spot, 1e3, 1e12));
+            changes.SetDefault("tradersAdapt", 0);
+            string[] traders = ["openInterest", "optionShare", "levels", "buffer", "bufferSpread", "makerInterval"];
+            string[] contracts = ["expiries", "strikes", "tenor", "strikeSpacing", "rollTime"];
+            foreach (var name in traders.Concat(contracts))
+            {
+                changes.Exclude(name, "the accounts and their contracts come from a file");
+            }
+
+            const string NoMakers = "a file does not mark market makers; use liquidated or liquidationLoss instead";
+            changes.ExcludeMeasure("makersLoss", NoMakers);
+            changes.ExcludeMeasure("makersClosed", NoMakers);
+            ExcludeUnusedTerms(changes, accounts);
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings()
+        {
+            if (OpenAccounts() is not { } accounts)
+            {
+                yield break;
+            }
+
+            if (accounts.Mismatch is { } mismatch && HasGenericGrid)
+            {
+                yield return ("positions", $"{mismatch}. A generic grid reproduces no exchange's margin exactly");
+            }
+
+            if (!Opening.TradersAdapt && accounts.LowersMargin)
+            {
+                yield return ("positions", "the terms require less margin than today's, but the accounts keep their "
+                    + "equity, so the change looks safer than it is in the long run; set 'tradersAdapt: true'");
+            }
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Reason)> GetOverridden()
+        {
+            const string Reason = "generated traders always hold a multiple of their initial margin; set buffer, or "
+                + "name a file of accounts in positions";
+            string[] responses = ["tradersAdapt", "withdrawingAccounts", "withdrawalMargin"];
+            return Positions is null ? responses.Select(name => (name, Reason)) : [];
+        }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Remedy)> GetInactive() =>
+            Positions is null ? [] : Opening.GetInactive();
+
+        /// <summary>True if today's terms are not meant to reproduce the margins that an exchange reports.</summary>
+        internal bool HasGenericGrid => Today.Apply(Margin).MarginModel is MarginModel.Grid16 or MarginModel.Grid35;
+
+        /// <summary>Returns the accounts of the file under these terms, or null without a file.</summary>
+        internal OpeningAccounts? OpenAccounts() =>
+            Positions is null ? null : OpeningAccounts.Get(Positions, Today.Apply(Margin), Margin, Opening);
+
+        private static void ExcludeUnusedTerms(ParameterChanges changes, IReadOnlyList<OptionAccount> accounts)
+        {
+            var inPortfolios = accounts.Where(account => account.HasPortfolioMargin).Select(a => a.Holdings).ToList();
+            if (!inPortfolios.Exists(held => held.Coins > 0))
+            {
+                changes.Exclude("collateralHaircut", "no account with portfolio margin holds the underlying");
+            }
+
+            if (inPortfolios.TrueForAll(held => held.Perpetuals == 0))
+            {
+                changes.Exclude("perpetualAddOn", "no account with portfolio margin holds perpetuals");
+            }
+        }
     }
 
     /// <summary>Listed options and the volatility smile used to price them.</summary>
@@ -201,6 +316,17 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
+    /// <summary>Initial margin that the terms require of all accounts at the start.</summary>
+    [DisplayName("required margin")] [Goal(MeasureGoal.CapitalEfficiency)]
+    [Bounds(0)] public Lane<Usd> RequiredMargin { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>
+    /// Notional value of a file's accounts that are below their maintenance margin at the start, before they adapt.
+    /// It is 0 for generated traders.
+    /// </summary>
+    [Goal(MeasureGoal.Security)]
+    [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
     /// <summary>Notional value at the market price of the positions taken over, or bankrupt at the end.</summary>
     [Loss(CountsAsLoss = false)] [Bounds(0)] [CreditLoss]
     public Lane<Usd> Liquidated { get; } = Lane.Output<Usd>(0, Aggregation.Total);
@@ -225,11 +351,23 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     public override double? GetExposure(Lane? loss, double horizon) => _p.Traders.OpenInterest.Value;
 
     /// <inheritdoc/>
+    public override IEnumerable<string> CheckStart()
+    {
+        if (_p.Positions is not { Holdings.Spot: var spot })
+        {
+            return [];
+        }
+
+        var errors = StartingPrices.Check(OptionAccounts.OraclePrice.Span[0], OptionAccounts.MarketPrice(0)[0], spot);
+        return _p.OpenAccounts()?.Mismatch is { } mismatch && !_p.HasGenericGrid ? errors.Append(mismatch) : errors;
+    }
+
+    /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
     [
         LiquidationTicks.GetMarginLimit(blockSeconds),
         new(
-            Math.Max(Math.Min(_p.RiskInterval, _p.MakerInterval), blockSeconds),
+            Math.Max(_makerAccounts > 0 ? Math.Min(_p.RiskInterval, _p.MakerInterval) : _p.RiskInterval, blockSeconds),
             "margins are recalculated and market makers hedge at most once per tick"),
     ];
 
@@ -240,6 +378,11 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     public (double Liquidatable, double Total) GetNewlyLiquidatable(Component current)
     {
         var present = (PortfolioMargin)current;
+        if (_p.OpenAccounts() is { } proposed && present._p.OpenAccounts() is { } today)
+        {
+            return proposed.GetNewlyLiquidatable(today);
+        }
+
         FundLike(present);
         var liquidatable = 0.0;
         var total = 0.0;
@@ -262,7 +405,8 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var takenOver = Vec.Zero;
         for (var a = 0; a < OptionAccounts.Balance.Rows; a++)
         {
-            takenOver -= GetTakenShare(i, a, isOpen) * OptionAccounts.Delta(i, a);
+            var share = GetTakenShare(i, a, isOpen);
+            takenOver -= (share > 0).Any ? share * OptionAccounts.Delta(i, a) : 0;
         }
 
         var sold = Vec.Max(-hedged, 0) + Vec.Max(-takenOver, 0);
@@ -277,9 +421,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     {
         Book.Open(tick, i, OptionAccounts.OraclePrice[i]);
         OptionAccounts.Start(i, Book);
-        Margin.Begin(Book);
-        Span<Vec> collateral = stackalloc Vec[Maintenance.Rows];
-        OpenAccounts(i, collateral);
+        var collateral = _p.OpenAccounts() is { } accounts ? OpenAccounts(i, accounts) : OpenGeneratedAccounts(i);
 
         Vec capital = _p.Accounts.InitialInsuranceFund;
         var makerEquity = Vec.Zero;
@@ -297,13 +439,12 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     {
         Book.Begin(tick);
         _isMarginUpdateDue = tick.CompletesInterval(_p.RiskInterval);
-        _isHedgeDue = tick.CompletesInterval(_p.MakerInterval);
+        _isHedgeDue = _makerAccounts > 0 && tick.CompletesInterval(_p.MakerInterval);
         _auctionProgress = -LaneMath.Expm1(-tick.Seconds / _p.AuctionTime);
 
         // The slices shrink exponentially. Equal slices over this time have the same price impact.
         _auctionSeconds = 2 * _p.AuctionTime * _auctionProgress / (2 - _auctionProgress);
         _writeOffEquity = tick.IsLast ? 0 : double.NegativeInfinity;
-        Margin.Begin(Book);
     }
 
     /// <summary>Marks the accounts. The exchange trades after lenders, whose orders add to its price impact.</summary>
@@ -313,7 +454,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         OptionAccounts.Mark(i, Book);
         if (_isMarginUpdateDue)
         {
-            UpdateMargins(i, stackalloc Vec[Maintenance.Rows]);
+            UpdateMargins(i);
         }
     }
 
@@ -336,13 +477,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
         OptionAccounts.InsuranceCover.Claim(i, uninsuredLoss);
         Haircut[i] = Vec.Clamp(uninsuredLoss / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
-        var makerEquity = Vec.Zero;
-        for (var a = 0; a < Maintenance.Rows; a++)
-        {
-            makerEquity += IsMakerAccount(a) ? OptionAccounts.MarketEquity(i, a) : 0;
-        }
-
-        MakersLoss[i] = 1 - makerEquity / InitialMakerEquity[i];
+        MakersLoss[i] = _makerAccounts > 0 ? 1 - GetMakerEquity(i) / InitialMakerEquity[i] : 0;
         OptionAccounts.RecordPeak(i);
         if (tick.IsLast)
         {
@@ -350,39 +485,52 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         }
     }
 
-    /// <summary>
-    /// Funds every account with its initial margin plus a buffer, and stores the amounts in
-    /// <paramref name="collateral"/>.
-    /// </summary>
-    private void OpenAccounts(int i, Span<Vec> collateral)
+    /// <summary>Funds the accounts of a file, and returns their equity.</summary>
+    private Vec[] OpenAccounts(int i, OpeningAccounts accounts)
     {
+        foreach (var (a, account) in _p.Positions!.Accounts.Index())
+        {
+            OptionAccounts.Open(i, a, accounts.Equities[a], tokens: Math.Max(account.Holdings.Coins, 0));
+        }
+
+        UpdateMargins(i);
+        RequiredMargin[i] = accounts.RequiredMargin;
+        LiquidatableAtStart[i] = accounts.Liquidatable;
+        return [.. accounts.Equities.Select(equity => (Vec)equity)];
+    }
+
+    /// <summary>Funds every generated account with its initial margin plus a buffer, and returns the amounts.</summary>
+    private Vec[] OpenGeneratedAccounts(int i)
+    {
+        var collateral = new Vec[Maintenance.Rows];
         for (var a = 0; a < collateral.Length; a++)
         {
             OptionAccounts.Open(i, a, 0);
         }
 
-        Span<Vec> cashMargin = stackalloc Vec[collateral.Length];
-        Span<Vec> initial = stackalloc Vec[collateral.Length];
-        UpdateMargins(i, cashMargin);
-        cashMargin.CopyTo(initial);
+        UpdateMargins(i);
+        Vec[] cashMargin = [.. _initialMargins];
 
         // Token collateral changes the margin that it must cover, so the amount is found by fixed-point iteration.
-        var dependsOnCollateral = Margin.HasCollateralHaircut && _p.Accounts.TokenCollateral > 0;
+        var dependsOnCollateral = _p.Accounts.TokenCollateral > 0;
         for (var round = 0; round < (dependsOnCollateral ? CollateralRounds : 1); round++)
         {
             for (var a = 0; a < collateral.Length; a++)
             {
                 var z = Gaussian.Inverse((a % _accountsPerKind + 0.5) / _accountsPerKind);
                 var buffer = _p.Traders.Buffer * LaneMath.Exp(_p.Traders.BufferSpread * z);
-                collateral[a] = cashMargin[a] * (1 + buffer) + (initial[a] - cashMargin[a]);
+                collateral[a] = cashMargin[a] * (1 + buffer) + (_initialMargins[a] - cashMargin[a]);
                 OptionAccounts.Open(i, a, collateral[a]);
             }
 
             if (dependsOnCollateral)
             {
-                UpdateMargins(i, initial);
+                UpdateMargins(i);
             }
         }
+
+        RequiredMargin[i] = VecReduce.Sum(_initialMargins);
+        return collateral;
     }
 
     /// <summary>
@@ -409,60 +557,79 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
             OptionAccounts.Open(0, a, collateral[a]);
         }
 
-        UpdateMargins(0, new Vec[collateral.Length]);
+        UpdateMargins(0);
     }
 
-    private bool IsMakerAccount(int account) => _traders.GetOwner(account / _accountsPerKind) == 0;
+    private bool IsMakerAccount(int account) =>
+        _makerAccounts > 0 && _traders.GetOwner(account / _accountsPerKind) == 0;
+
+    private Vec GetMakerEquity(int i)
+    {
+        var equity = Vec.Zero;
+        for (var a = 0; a < Maintenance.Rows; a++)
+        {
+            equity += IsMakerAccount(a) ? OptionAccounts.MarketEquity(i, a) : 0;
+        }
+
+        return equity;
+    }
 
     private Vec GetOwnerEquity(int owner, int level) => Enumerable.Range(0, _traders.Kinds)
         .Where(kind => _traders.GetOwner(kind) == owner)
         .Aggregate(Vec.Zero, (sum, kind) => sum + OptionAccounts.Equity(0, kind * _accountsPerKind + level));
 
-    /// <summary>Computes the initial and the maintenance margin of every account before any liquidation.</summary>
-    private void UpdateMargins(int i, Span<Vec> initial)
+    /// <summary>Computes the margins of every account before any liquidation, and stores the maintenance.</summary>
+    private void UpdateMargins(int i)
     {
-        Span<Vec> maintenance = stackalloc Vec[initial.Length];
-        ComputeMargins(i, OptionAccounts.OraclePrice[i], initial, maintenance);
-        for (var k = 0; k < initial.Length; k++)
+        ComputeMargins(i, OptionAccounts.OraclePrice[i], onlyTaken: false);
+        for (var a = 0; a < _maintenanceMargins.Length; a++)
         {
-            Maintenance[k, i] = maintenance[k];
+            Maintenance[a, i] = _maintenanceMargins[a];
         }
     }
 
-    /// <summary>
-    /// Computes the initial and maintenance margin of every account, in dollars. The options in <see cref="Book"/> must
-    /// already be valued at <paramref name="price"/>.
-    /// </summary>
-    private void ComputeMargins(int i, Vec price, Span<Vec> initial, Span<Vec> maintenance)
+    /// <summary>Writes the initial and maintenance margins of the accounts to their buffers, in dollars.</summary>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="price">The price at which the options in <see cref="Book"/> are already valued.</param>
+    /// <param name="onlyTaken">True to skip the kinds of trader of which liquidators take no account.</param>
+    private void ComputeMargins(int i, Vec price, bool onlyTaken)
     {
-        Span<Vec> perpetuals = stackalloc Vec[_traders.Kinds];
-        for (var k = 0; k < perpetuals.Length; k++)
-        {
-            perpetuals[k] = OptionAccounts.Perpetuals[k, i];
-        }
-
+        Margin.Price(Book, i, price);
         var tokensPerDollar = OptionAccounts.TokensPerInitialDollar[i];
-        Span<Vec> tokens = stackalloc Vec[initial.Length];
-        for (var a = 0; a < tokens.Length; a++)
+        Span<Vec> tokens = stackalloc Vec[_accountsPerKind];
+        for (var kind = 0; kind < _traders.Kinds; kind++)
         {
-            tokens[a] = OptionAccounts.Tokens[a, i] / tokensPerDollar;
-        }
+            var first = kind * tokens.Length;
+            if (onlyTaken && (VecReduce.Sum(_takenShares.AsSpan(first, tokens.Length)) > 0).None)
+            {
+                continue;
+            }
 
-        Margin.ComputeMargins(Book, i, price, new MarginPositions(_traders.Options, perpetuals, tokens), initial,
-            maintenance);
-        for (var a = 0; a < initial.Length; a++)
-        {
-            initial[a] *= tokensPerDollar;
-            maintenance[a] *= tokensPerDollar;
+            for (var level = 0; level < tokens.Length; level++)
+            {
+                tokens[level] = OptionAccounts.Tokens[first + level, i] / tokensPerDollar;
+            }
+
+            var positions = new MarginPositions(
+                _traders.Options[kind], OptionAccounts.Perpetuals[kind, i], tokens, _traders.HasPortfolioMargin(kind));
+            Margin.Compute(positions, _initialMargins.AsSpan(first), _maintenanceMargins.AsSpan(first));
+
+            // Only the books of market makers are too large for a single account.
+            var scale = first < _makerAccounts ? tokensPerDollar * Margin.SplitMarginMultiple[i] : tokensPerDollar;
+            for (var a = first; a < first + tokens.Length; a++)
+            {
+                _initialMargins[a] *= scale;
+                _maintenanceMargins[a] *= scale;
+            }
         }
     }
 
-    /// <summary>Computes the maintenance margins that would apply if the oracle showed the market price.</summary>
-    private void ComputeMarketMaintenance(int i, Span<Vec> maintenance)
+    /// <summary>Computes the margins of the accounts that are taken over, as if the oracle were right.</summary>
+    private void ComputeMarketMaintenance(int i)
     {
         var marketPrice = OptionAccounts.MarketPrice(i);
         Book.ValueAll(i, marketPrice);
-        ComputeMargins(i, marketPrice, stackalloc Vec[maintenance.Length], maintenance);
+        ComputeMargins(i, marketPrice, onlyTaken: true);
         Book.ValueAll(i, OptionAccounts.OraclePrice[i]);
     }
 
@@ -564,9 +731,14 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     private Vec GetTakenShare(int i, int account, Mask isOpen)
     {
         var equity = OptionAccounts.Equity(i, account);
-        var kind = account / _accountsPerKind;
         var share = OptionAccounts.Share[account, i];
         var requiredMargin = share * Maintenance[account, i];
+        if (double.IsNegativeInfinity(_writeOffEquity) && ((equity < requiredMargin) | IsInAuction[account, i]).None)
+        {
+            return 0;
+        }
+
+        var kind = account / _accountsPerKind;
         var reward = _p.Discount * requiredMargin;
         var targetShare = Margin.GetLiquidationShare(
             i, equity, requiredMargin, reward, share * _traders.Size(kind), IsInAuction[account, i]);
@@ -578,7 +750,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     /// <returns>The number of tokens that the liquidators buy as a hedge.</returns>
     private Vec Liquidate(in Tick tick, int i, Mask isOpen, Vec boughtByMakers)
     {
-        Span<Vec> takenShares = stackalloc Vec[OptionAccounts.Balance.Rows];
+        var takenShares = _takenShares;
         var tokensBought = Vec.Zero;
         var isLiquidating = false;
         Mask isWritingOff = false;
@@ -586,9 +758,12 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         {
             takenShares[a] = GetTakenShare(i, a, isOpen);
             IsInAuction[a, i] = (takenShares[a] > 0) | (IsInAuction[a, i] & !isOpen);
-            isWritingOff |= IsWrittenOff(i, a);
-            isLiquidating |= (takenShares[a] > 0).Any;
-            tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
+            if ((takenShares[a] > 0).Any)
+            {
+                isWritingOff |= IsWrittenOff(i, a);
+                isLiquidating = true;
+                tokensBought -= takenShares[a] * OptionAccounts.Delta(i, a);
+            }
         }
 
         Liquidated[i] = 0;
@@ -597,10 +772,9 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
             return tokensBought;
         }
 
-        Span<Vec> marketMaintenance = stackalloc Vec[Maintenance.Rows];
         if (ForcedClosures.FalseLiquidations.IsRead)
         {
-            ComputeMarketMaintenance(i, marketMaintenance);
+            ComputeMarketMaintenance(i);
         }
 
         // Accounts that are written off in the last tick are hedged at once.
@@ -612,7 +786,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         {
             if ((takenShares[a] > 0).Any)
             {
-                TakeOver(i, a, takenShares[a], costPerToken, marketMaintenance[a], ref loss);
+                TakeOver(i, a, takenShares[a], costPerToken, _maintenanceMargins[a], ref loss);
             }
         }
 
@@ -643,7 +817,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         OptionAccounts.Balance[account, i] += Vec.Max(bid, 0) - transferred;
         OptionAccounts.CounterpartyBalance[i] += transferred - bid;
         Liquidated[i] += marketValue;
-        var isMarketMaker = kind == 0;
+        var isMarketMaker = account < _makerAccounts;
         MakersClosed[i] = Vec.Min(MakersClosed[i] + (isMarketMaker ? takenShare * share / _accountsPerKind : 0), 1);
         OptionAccounts.Share[account, i] -= takenShare * share;
         loss.Amount += Vec.Max(-bid, 0);

@@ -177,6 +177,16 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
                     "rollTime", "rollTime must be below tenor, or the vault would buy back its options immediately");
             }
         }
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> GetWarnings()
+        {
+            if (Positions?.Accounts.Count > 1)
+            {
+                yield return ("positions", "the accounts are simulated as one, so the equity of each covers the losses "
+                    + "of the others; to keep them apart, give each its own file and instance");
+            }
+        }
     }
 
     /// <summary>Options that the vault sells: one put and one call with the same expiry.</summary>

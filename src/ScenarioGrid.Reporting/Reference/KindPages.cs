@@ -75,7 +75,7 @@ internal static class KindPages
     }
 
     /// <summary>Returns the names of a kind's parameters, ports and slots.</summary>
-    public static IEnumerable<string> GetMemberNames(ComponentKind kind) => kind.Parameters.Select(p => p.Name)
+    public static IEnumerable<string> GetMemberNames(ComponentKind kind) => kind.VisibleParameters.Select(p => p.Name)
         .Concat(kind.Ports.Select(p => p.Name)).Concat(kind.Slots.Select(s => s.Name));
 
     /// <summary>Returns "attack", "shock" or, for example, "component of Oracles".</summary>
@@ -146,7 +146,7 @@ internal static class KindPages
     {
         if (!kind.IsAttack)
         {
-            return new FactTable("parameters", ParameterColumns, [.. kind.Parameters.Select(ParameterRow)]);
+            return new FactTable("parameters", ParameterColumns, [.. kind.VisibleParameters.Select(ParameterRow)]);
         }
 
         static IReadOnlyList<FormattedValue> CreateRow(ParameterInfo parameter) =>

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Inputs.DataFormats;
-using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Options;
 using static ScenarioGrid.Starters.StarterYaml;
 
@@ -17,28 +16,14 @@ public static class DeskStarter
     private static string MoveSize => Percent(DeskMoves.Size);
 
     /// <summary>Returns the text of the campaign.</summary>
-    /// <param name="book">The desk, which has one underlying.</param>
+    /// <param name="files">The desk and its files.</param>
     /// <param name="computeValue">Returns the value of positions in dollars.</param>
-    /// <param name="positionsName">The name of the file of positions, relative to the campaign.</param>
-    /// <param name="quotesName">The name of the file of quotes, relative to the campaign.</param>
-    /// <param name="options">The user's names for the columns of both files, or null.</param>
-    /// <exception cref="ArgumentException">The desk has several underlyings, or no quotes.</exception>
-    public static string Create(
-        DeskBook book, Func<DeskHoldings, double> computeValue, string positionsName, string quotesName,
-        PositionFileOptions? options = null)
+    public static string Create(DeskFiles files, Func<DeskHoldings, double> computeValue)
     {
-        ArgumentNullException.ThrowIfNull(book);
-        if (book.Markets is not [{ MonthVolatility: { } volatility } market])
-        {
-            throw new ArgumentException("The desk must have one underlying, with quotes.", nameof(book));
-        }
-
-        var asset = book.QuotesNameAssets ? $", asset: {Quote(market.Name)}" : "";
-        var quotes = $"{{file: {Quote(quotesName)}{asset}{FormatLayout(options, DeskReader.QuoteColumnNames)}}}";
-        var layout = FormatLayout(options, DeskReader.ColumnNames);
-        var isMajor = market.Name is "BTC" or "ETH";
-        var assetClass = isMajor ? "major" : "long-tail";
-        var liquidity = isMajor ? "20B USD" : "1B USD";
+        ArgumentNullException.ThrowIfNull(files);
+        var (book, market, volatility) = (files.Book, files.Market, files.Volatility);
+        var assetClass = files.IsMajor ? "major" : "long-tail";
+        var liquidity = files.IsMajor ? "20B USD" : "1B USD";
         var missing = FormatMissing(book, computeValue);
         var scenario = $$"""
             # yaml-language-server: $schema=scenariogrid.schema.json
@@ -67,25 +52,17 @@ public static class DeskStarter
                   liquiditySpeed: 0 /yr
                   refillTime: 1m
                 feed: {kind: push-feed, market: underlying}
-                surface: {kind: volatility-surface, market: underlying, quotes: {{quotes}}}
+                surface: {kind: volatility-surface, market: underlying, quotes: {{files.Quotes}}}
                 desk:
                   kind: option-vault
                   oracle: feed
                   surface: surface
-                  positions: {file: {{Quote(positionsName)}}{{layout}}, quotes: {{quotes}}}
+                  positions: {{files.Positions}}
                 hedger: {kind: delta-hedger, book: desk, router: venue}
 
             """;
         var moves = new DeskMoves(book.Combine(0), computeValue).Choose();
         return (scenario + FormatQuestion(FormatCases(moves, volatility))).ReplaceLineEndings("\n");
-    }
-
-    /// <summary>Returns the keys that describe the layout of the file with the given columns.</summary>
-    private static string FormatLayout(PositionFileOptions? options, IReadOnlyList<string> columns)
-    {
-        options ??= new();
-        var own = options with { Columns = options.Columns.Where(pair => columns.Contains(pair.Key)).ToDictionary() };
-        return string.Concat(StarterYaml.FormatLayout(own).Select(entry => $", {entry}"));
     }
 
     /// <summary>Returns a line that prevents a pass if the valuation shows a loss that no case simulates.</summary>

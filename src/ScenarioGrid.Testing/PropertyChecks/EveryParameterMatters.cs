@@ -39,16 +39,20 @@ internal sealed class EveryParameterMatters : ComponentProperty
         var p = kind.Parameters[parameter];
 
         // The asset class also acts through the defaults of other instances, which a single component cannot show.
-        if (p.ExclusionReason is not null || p.Name == WellKnownNames.Parameters.AssetClass)
+        if (p.ExclusionReason is not null || p.IsHidden || p.Name == WellKnownNames.Parameters.AssetClass)
+        {
+            return [];
+        }
+
+        // A campaign that sets a parameter which is always overridden is rejected, so nothing is ignored.
+        if (attempts.All(trial => kind.GetOverridden(trial.Case.Values).Any(o => o.Parameter == p.Name)))
         {
             return [];
         }
 
         if (p.Choices is null)
         {
-            // A campaign that sets a parameter which is always overridden is rejected, so nothing is ignored.
-            bool IsOverridden(Trial trial) => kind.GetOverridden(trial.Case.Values).Any(o => o.Parameter == p.Name);
-            var isUsed = attempts.All(IsOverridden) || Search(attempts, p, trial => AffectsOutputs(trial, parameter));
+            var isUsed = Search(attempts, p, trial => AffectsOutputs(trial, parameter));
             return isUsed ? [] : [$"parameter {p.Name} affects no output or push"];
         }
 

@@ -69,7 +69,7 @@ internal static class ParameterDraw
     private static double DrawValue(ComponentKind kind, int parameter, Random random)
     {
         var p = kind.Parameters[parameter];
-        if (p.ExclusionReason is not null)
+        if (p.ExclusionReason is not null || p.IsHidden)
         {
             return p.Default;
         }

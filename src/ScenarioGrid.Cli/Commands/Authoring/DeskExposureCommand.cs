@@ -15,18 +15,15 @@ internal sealed class DeskExposureCommand
     private const string VolatilitySuffix = ".iv=";
 
     private readonly DeskInput _input = new();
-
-    private readonly Option<string> _margin = new Option<string>("--margin")
-    {
-        Description = "Margin model under which to show each account of an options desk",
-    }.AcceptOnlyFromAmong("derive");
+    private readonly MarginTermsInput _margin = new();
 
     /// <summary>Adds the options and their description to the command.</summary>
     public void AddTo(Command command)
     {
-        CommonOptions.AddTo(command, _input.Quotes, _margin);
+        CommonOptions.AddTo(command, _input.Quotes, _margin.Margin);
         command.Description += "\n\nWith --quotes, it shows the value and the Greeks of an options desk, and its "
-            + "profit after relative moves of prices and implied volatilities.\n\n"
+            + "profit after relative moves of prices and implied volatilities. --margin and --change add each "
+            + "account's margin.\n\n"
             + "Example: scenariogrid exposure desk.csv --quotes quotes.csv --shock BTC=-16% --shock BTC.iv=50%";
     }
 
@@ -35,7 +32,7 @@ internal sealed class DeskExposureCommand
     public bool IsGiven(ParseResult parsed)
     {
         CommonOptions.Require(
-            _input.IsGiven(parsed) || parsed.GetValue(_margin) is null, "--margin needs a desk with --quotes FILE");
+            _input.IsGiven(parsed) || !_margin.IsGiven(parsed), "--margin needs a desk with --quotes FILE");
         return _input.IsGiven(parsed);
     }
 
@@ -46,14 +43,21 @@ internal sealed class DeskExposureCommand
     /// <exception cref="CommandException">An option or a file is invalid.</exception>
     public DeskExposure Compute(ParseResult parsed, PositionInput positions, string[] shocks)
     {
-        _input.AllowOnly(parsed, _margin.Name, "--shock", "--json", "--output", "--no-color");
+        _input.AllowOnly(parsed, _margin.Margin.Name, "--change", "--shock", "--json", "--output", "--no-color");
         var problems = new DiagnosticBag();
         var options = positions.GetOptions(parsed);
         var book = _input.Read(parsed, positions.GetPath(parsed), options, hasOneUnderlying: false, problems);
+        var terms = _margin.Read(parsed, positions.GetChanges(parsed));
+        if (terms is not null && DeskExposure.FindMismatch(book, terms.Today) is { } mismatch)
+        {
+            problems.Warn(Path.GetFileName(positions.GetPath(parsed)!), 1, 1, "INCONSISTENT_COLUMNS", mismatch);
+            Terminal.WriteWarnings([.. problems.Warnings.Where(warning => warning.Message == mismatch)]);
+        }
+
         return new DeskExposure(book, problems.Warnings)
         {
             Shock = shocks.Length > 0 ? ParseShock(book, shocks) : null,
-            HasMargin = parsed.GetValue(_margin) is not null,
+            Terms = terms,
         };
     }
 

@@ -29,6 +29,7 @@ internal sealed class InitCommand
     private readonly PolicyOptions _policy = new();
     private readonly SystemInput _system = new();
     private readonly DeskInput _desk = new();
+    private readonly MarginTermsInput _margin = new();
 
     private readonly Argument<string?> _template = new("template")
     {
@@ -119,7 +120,8 @@ internal sealed class InitCommand
         var command = new Command("init", "Create campaign.yaml from a template or for your own book.\n\n"
             + string.Concat(Template.All.Select(template => $"{template}\n"))
             + "\nWith --positions and --assets, the campaign of a lender or of perps uses your own accounts.\n\n"
-            + "With --positions and --quotes, the template options compares hedging rules for your own desk.\n\n"
+            + "With --positions and --quotes, the template options compares hedging rules for your own desk. "
+            + "With --change or --margin too, it tests the margin of an exchange on its accounts.\n\n"
             + "With --from, it connects several lenders, their venues and a bridge in one campaign.\n\n"
             + "Example: scenariogrid init --from 'aave-*' 'pool-*' rseth-bridge ./morpho-blue\n\n"
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
@@ -131,6 +133,7 @@ internal sealed class InitCommand
         _book.AddAsOptionsTo(command);
         _system.AddTo(command);
         command.Options.Add(_desk.Quotes);
+        command.Options.Add(_margin.Margin);
         command.Options.Add(_transfers);
         command.SetAction(RunAsync);
         return command;
@@ -155,6 +158,7 @@ internal sealed class InitCommand
             return await WriteForDeskAsync(parsed, name);
         }
 
+        CommonOptions.Require(!_margin.IsGiven(parsed), "--margin needs accounts with --quotes FILE");
         if (_system.IsGiven(parsed))
         {
             CommonOptions.Require(name is null && !_book.IsGiven(parsed), "--from takes no template and no book");
@@ -318,13 +322,20 @@ internal sealed class InitCommand
     private async Task<int> WriteForDeskAsync(ParseResult parsed, string? template)
     {
         CommonOptions.Require(template == "options", "--quotes needs the template options: init options --quotes FILE");
-        _desk.AllowOnly(parsed, "--positions", _folder.Name);
+        var terms = _margin.Read(parsed, _book.GetChanges(parsed));
+        string[] ofExchange = terms is null ? [] : [_margin.Margin.Name, "--change", _factors.Depth.Name];
+        _desk.AllowOnly(parsed, ["--positions", _folder.Name, .. ofExchange]);
         var folder = parsed.GetValue(_folder)!;
         var options = _book.GetOptions(parsed);
         var book = _desk.Read(parsed, _book.GetPath(parsed), options, hasOneUnderlying: true, new DiagnosticBag());
-        List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes)];
+        var depths = _factors.ReadDepths(parsed, [book.Markets[0].Name]);
+        List<string> paths = [_book.GetPath(parsed)!, parsed.GetRequiredValue(_desk.Quotes), .. ListFiles(depths)];
         var names = GetLocalNames(paths, folder);
-        var text = DeskStarter.Create(book, DeskValuation.ComputeValue, names[0], names[1], options);
+        var files = new DeskFiles(book, names[0], names[1], options);
+        var depth = depths.Values.Select(given => WithLocalName(given, folder)).FirstOrDefault();
+        var text = terms is null
+            ? DeskStarter.Create(files, DeskValuation.ComputeValue)
+            : new OptionExchangeStarter(files, terms.Terms, depth).Format();
         await RequireValidAsync(text, [folder, .. paths.Select(path => Path.Combine(path, ".."))], parsed);
         return WriteStarter(parsed, text, advice: null, paths);
     }

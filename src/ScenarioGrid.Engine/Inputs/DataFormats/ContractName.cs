@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Inputs.DataFormats;
 /// <summary>A contract under Deribit's name, such as BTC-27MAR26-60000-P, BTC-27MAR26, BTC-PERPETUAL or BTC.</summary>
 /// <remarks>
 /// A settlement coin, as in SOL_USDC, is not part of the underlying. In a strike, d is the decimal point. The symbols
-/// of ccxt, such as BTC/USD:BTC-260327-60000-P, are accepted too.
+/// of ccxt, such as BTC/USD:BTC-260327-60000-P, are accepted too, as are Derive's BTC-20260327-60000-P and BTC-PERP.
 /// </remarks>
 /// <param name="Underlying">The underlying, in capitals.</param>
 internal sealed partial record ContractName(string Underlying)
@@ -62,10 +62,11 @@ internal sealed partial record ContractName(string Underlying)
         };
     }
 
-    /// <summary>Converts a symbol of ccxt, and returns any other text as it is.</summary>
+    /// <summary>Converts a name of ccxt or Derive, and returns any other text as it is.</summary>
     private static string ToDeribitName(string text)
     {
-        if (UnifiedPattern().Match(text) is not { Success: true, Groups: var parts })
+        var unified = UnifiedPattern().Match(text);
+        if ((unified.Success ? unified : DerivePattern().Match(text)) is not { Success: true, Groups: var parts })
         {
             return text;
         }
@@ -78,14 +79,18 @@ internal sealed partial record ContractName(string Underlying)
         }
 
         var culture = CultureInfo.InvariantCulture;
+        var option = parts["option"].Value.Replace('_', '.');
         return DateTime.TryParseExact($"20{parts["day"].Value}", "yyyyMMdd", culture, DateTimeStyles.None, out var day)
-            ? $"{underlying}-{day.ToString("dMMMyy", culture).ToUpperInvariant()}{parts["option"].Value}"
+            ? $"{underlying}-{day.ToString("dMMMyy", culture).ToUpperInvariant()}{option}"
             : text;
     }
 
     [GeneratedRegex("^(?<underlying>[A-Z0-9]{1,20})/USD[CT]?:(?<settlement>[A-Z0-9]{1,20})"
         + @"(-(?<day>[0-9]{6})(?<option>-[0-9.]{1,25}-[CP])?)?\z")]
     private static partial Regex UnifiedPattern();
+
+    [GeneratedRegex(@"^(?<underlying>[A-Z0-9]{1,20})-(PERP|20(?<day>[0-9]{6})(?<option>-[0-9._]{1,25}-[CP]))\z")]
+    private static partial Regex DerivePattern();
 
     [GeneratedRegex("^(?<underlying>[A-Z0-9]{1,20})(_(?<settlement>USD[CT]))?(-(?<perpetual>PERPETUAL)"
         + "|-(?<day>[0-9]{1,2})(?<month>[A-Z]{3})(?<year>[0-9]{2})"

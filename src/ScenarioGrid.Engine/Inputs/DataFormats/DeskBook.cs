@@ -15,13 +15,11 @@ public sealed record DeskBook(
 
     /// <summary>Returns the positions of all accounts in one underlying.</summary>
     /// <param name="market">The index of the underlying in <see cref="Markets"/>.</param>
-    public DeskHoldings Combine(int market)
-    {
-        var parts = Accounts.Select(account => account.Holdings[market]).ToList();
-        var futures = parts.SelectMany(part => part.Futures);
-        var options = parts.SelectMany(part => part.Options);
-        return new DeskHoldings(Markets[market].Spot, parts.Sum(part => part.Coins), [.. futures], [.. options]);
-    }
+    public DeskHoldings Combine(int market) =>
+        DeskHoldings.Combine([.. Accounts.Select(account => account.Holdings[market])]);
+
+    /// <summary>Returns the accounts of a book with one underlying.</summary>
+    public OptionDesk ToDesk() => new([.. Accounts.Select(account => account.GetPart(market: 0))]);
 }
 
 /// <summary>An underlying of a <see cref="DeskBook"/>.</summary>
@@ -36,4 +34,18 @@ public sealed record DeskMarket(string Name, double Spot, double? MonthVolatilit
 /// <param name="Name">The name in the file.</param>
 /// <param name="Value">The equity in dollars, including options and coins at their marks.</param>
 /// <param name="Holdings">The positions in each of the book's underlyings.</param>
-public sealed record DeskAccount(string Name, double Value, IReadOnlyList<DeskHoldings> Holdings);
+public sealed record DeskAccount(string Name, double Value, IReadOnlyList<DeskHoldings> Holdings)
+{
+    /// <summary>The margin mode in the file: true for portfolio, false for standard, or null.</summary>
+    public bool? HasPortfolioMargin { get; init; }
+
+    /// <summary>The maintenance margin in the file, in dollars, or null.</summary>
+    public double? MaintenanceMargin { get; init; }
+
+    /// <summary>Returns the account with its positions in one underlying.</summary>
+    public OptionAccount GetPart(int market) => new(Value, Holdings[market])
+    {
+        HasPortfolioMargin = HasPortfolioMargin ?? Holdings[market].Options.Count > 0,
+        StatedMaintenanceMargin = MaintenanceMargin,
+    };
+}

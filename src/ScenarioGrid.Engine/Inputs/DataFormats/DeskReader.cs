@@ -9,11 +9,11 @@ using ScenarioGrid.Kernel.Options;
 
 namespace ScenarioGrid.Engine.Inputs.DataFormats;
 
-/// <summary>The reader of an options desk's file, which has one row per account and contract.</summary>
+/// <summary>The reader of the file of an options desk or exchange, which has one row per account and contract.</summary>
 public sealed class DeskReader
 {
     /// <summary>The largest number of rows.</summary>
-    internal const int MaxRows = 5000;
+    internal const int MaxRows = 50_000;
 
     /// <summary>The largest size in coins, and the largest price or equity in dollars.</summary>
     internal const double MaxAmount = 1e12;
@@ -30,13 +30,16 @@ public sealed class DeskReader
     private static readonly FileColumn Market = new("market", "instrument_name", "instrument", "symbol");
     private static readonly FileColumn MarkPrice = new("markPrice") { IsOptional = true };
     private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true };
-    private static readonly FileColumn[] Columns = [.. PositionCells.Columns, Market, MarkPrice, AccountValue];
+    private static readonly FileColumn MarginMode = new("marginMode") { IsOptional = true };
+    private static readonly FileColumn MaintenanceMargin = new("maintenanceMargin") { IsOptional = true };
+
+    private static readonly FileColumn[] Columns =
+        [.. PositionCells.Columns, Market, MarkPrice, AccountValue, MarginMode, MaintenanceMargin];
 
     /// <summary>The headers of well-known columns that the quotes and the account's value replace.</summary>
     private static readonly string[] Redundant =
     [
         .. PositionCells.Redundant, "entryPrice", "averagePrice", "collateral", "unrealizedPnl", "liquidationPrice",
-        "marginMode",
     ];
 
     private readonly ColumnFile _file;
@@ -44,6 +47,9 @@ public sealed class DeskReader
     private readonly OptionChain _chain;
     private readonly bool _hasOneUnderlying;
     private readonly List<Row> _rows = [];
+    private readonly Dictionary<(string Account, ContractName Contract), Row> _positions = [];
+    private readonly Dictionary<string, Row> _firstRows = [];
+    private readonly Dictionary<ContractName, Row> _marks = [];
     private int? _firstMarkedOptionLine;
 
     private DeskReader(ColumnFile file, OptionChain chain, bool hasOneUnderlying)
@@ -125,13 +131,14 @@ public sealed class DeskReader
         {
             if (_rows.Count == MaxRows)
             {
-                _file.Error(null, "TOO_MANY_ROWS", $"a desk has at most {MaxRows} positions; add up its accounts");
+                _file.Error(null, "TOO_MANY_ROWS", $"the file may have at most {MaxRows} positions; keep the large "
+                    + "accounts, and replace the small ones by a sample that is scaled up");
                 break;
             }
 
             if (ReadRow() is { } row && AgreesWithEarlierRows(row) && AddQuote(row) is { } quoted && IsInCoins(quoted))
             {
-                _rows.Add(quoted);
+                Add(quoted);
             }
         }
 
@@ -151,11 +158,26 @@ public sealed class DeskReader
         return _file.HasErrors ? null : CreateBook();
     }
 
+    private void Add(Row row)
+    {
+        _rows.Add(row);
+        _positions.Add((row.Account, row.Contract), row);
+        _firstRows.TryAdd(row.Account, row);
+        if (row.Price is not null)
+        {
+            _marks.TryAdd(row.Contract, row);
+        }
+    }
+
     private DeskBook CreateBook()
     {
         var markets = _rows.GroupBy(row => row.Contract.Underlying).Select(CreateMarket).ToList();
         DeskAccount CreateAccount(IGrouping<string, Row> rows) =>
-            new(rows.Key, rows.First().AccountValue, markets.ConvertAll(market => Collect(rows, market)));
+            new(rows.Key, rows.First().AccountValue, markets.ConvertAll(market => Collect(rows, market)))
+            {
+                HasPortfolioMargin = rows.First().Margin.IsPortfolio,
+                MaintenanceMargin = rows.First().Margin.Maintenance,
+            };
 
         var accounts = _rows.GroupBy(row => row.Account).Select(CreateAccount);
         return new DeskBook(DateTime.UnixEpoch.AddSeconds(_chain.Time), markets, [.. accounts], _chain.NamesAssets);
@@ -195,7 +217,27 @@ public sealed class DeskReader
         {
             Price = mark,
             Years = _chain.GetYears(contract),
+            Margin = ReadMargin(),
         };
+    }
+
+    /// <summary>Reads the margin of the account. In exports of Deribit and ccxt, these columns are a position's.
+    /// </summary>
+    private (bool? IsPortfolio, double? Maintenance) ReadMargin()
+    {
+        if (_file.Header(Market).ToUpperInvariant() is "INSTRUMENT_NAME" or "SYMBOL")
+        {
+            return default;
+        }
+
+        var mode = _file.Text(MarginMode).ToUpperInvariant();
+        if (mode is not ("STANDARD" or "PORTFOLIO") && !_file.IsEmpty(MarginMode))
+        {
+            _cells.Contradict(MarginMode, "write standard or portfolio, or ignore this column");
+        }
+
+        var maintenance = _file.IsEmpty(MaintenanceMargin) ? null : _file.NonNegative(MaintenanceMargin);
+        return (_file.IsEmpty(MarginMode) ? null : mode == "PORTFOLIO", Bound(MaintenanceMargin, maintenance));
     }
 
     private double? Bound(FileColumn column, double? value) => value is > MaxAmount or < -MaxAmount
@@ -209,7 +251,8 @@ public sealed class DeskReader
         if (text is not null && contract is null)
         {
             _file.Invalid(Market, "UNKNOWN_CONTRACT",
-                "write Deribit's name, such as BTC-27MAR26-60000-P, BTC-27MAR26 or BTC-PERPETUAL, or BTC for coins");
+                "write Deribit's name, such as BTC-27MAR26-60000-P, BTC-27MAR26 or BTC-PERPETUAL, or Derive's, such as "
+                + "BTC-20260327-60000-P or BTC-PERP, or BTC for coins");
         }
 
         return contract;
@@ -217,19 +260,27 @@ public sealed class DeskReader
 
     private bool AgreesWithEarlierRows(Row row)
     {
-        if (_rows.Find(other => other.Account == row.Account && other.Contract == row.Contract) is { } original)
+        if (_positions.GetValueOrDefault((row.Account, row.Contract)) is { } original)
         {
             return Reject(
                 Market, "DUPLICATE_ROW", $"the account also holds it in line {original.Line}, so add the two sizes");
         }
 
-        if (_rows.Find(other => other.Account == row.Account) is { } first && first.AccountValue != row.AccountValue)
+        var first = _firstRows.GetValueOrDefault(row.Account, row);
+        if (first.Margin != row.Margin)
+        {
+            var column = first.Margin.IsPortfolio != row.Margin.IsPortfolio ? MarginMode : MaintenanceMargin;
+            return Reject(column, "INCONSISTENT_COLUMNS", $"line {first.Line} differs for this account, so write the "
+                + "value for the whole account in each of its rows, or ignore this column");
+        }
+
+        if (first.AccountValue != row.AccountValue)
         {
             return Reject(AccountValue, "OUT_OF_RANGE", $"line {first.Line} gives {Format(first.AccountValue)} for "
                 + "this account, so write the value of the whole account in each of its rows");
         }
 
-        var marked = _rows.Find(other => other.Contract == row.Contract && other.Price is not null);
+        var marked = _marks.GetValueOrDefault(row.Contract);
         if (row.Price is not null && marked?.Price is { } price && price != row.Price)
         {
             return Reject(
@@ -243,7 +294,7 @@ public sealed class DeskReader
 
         if (_hasOneUnderlying)
         {
-            return Reject(Market, "SEVERAL_UNDERLYINGS", "a simulated desk has one underlying, and line "
+            return Reject(Market, "SEVERAL_UNDERLYINGS", "a simulation has one underlying, and line "
                 + $"{_rows[0].Line} has {_rows[0].Contract.Underlying}. Write one file per underlying");
         }
 
@@ -326,7 +377,8 @@ public sealed class DeskReader
             return false;
         }
 
-        return Math.Abs(row.Size) * price <= MaxLeverage * row.AccountValue
+        // A buyer has paid for its options, however large their notional value is.
+        return row is { Option: not null, Size: > 0 } || Math.Abs(row.Size) * price <= MaxLeverage * row.AccountValue
             || Reject(PositionCells.Size, "OUT_OF_RANGE", $"that is over {MaxLeverage} times the account's value. "
                 + "Write sizes in coins, or add Deribit's size_currency, and write accountValue in dollars");
     }
@@ -348,5 +400,8 @@ public sealed class DeskReader
 
         /// <summary>The position with its quote, or null if it is not an option.</summary>
         public DeskOption? Option { get; init; }
+
+        /// <summary>The margin mode and the maintenance margin of the account, as far as the file gives them.</summary>
+        public (bool? IsPortfolio, double? Maintenance) Margin { get; init; }
     }
 }

@@ -14,6 +14,10 @@ internal sealed class OptionChain(IReadOnlyList<OptionQuoteRow> rows)
     private readonly ILookup<(string Asset, double? Day), OptionQuoteRow> _expiries = rows.ToLookup(
         row => (row.Asset.ToUpperInvariant(), (double?)(Math.Floor(row.Expiry / RowSelection.Day) * RowSelection.Day)));
 
+    private readonly Dictionary<string, OptionQuoteRow?> _firstExpiries = rows
+        .GroupBy(row => row.Asset.ToUpperInvariant())
+        .ToDictionary(asset => asset.Key, asset => asset.MinBy(row => row.Expiry));
+
     /// <summary>The file's name in messages.</summary>
     public string File => rows[0].File;
 
@@ -43,7 +47,7 @@ internal sealed class OptionChain(IReadOnlyList<OptionQuoteRow> rows)
     }
 
     /// <summary>Returns a row of an underlying's first expiry, or null if it has no quotes.</summary>
-    public OptionQuoteRow? FindFirstExpiry(string underlying) => FindRows(underlying).MinBy(row => row.Expiry);
+    public OptionQuoteRow? FindFirstExpiry(string underlying) => _firstExpiries.GetValueOrDefault(GetKey(underlying));
 
     /// <summary>Returns the volatility nearest to 30 days and then to the money, or null without quotes.</summary>
     public double? FindMonthVolatility(string underlying)

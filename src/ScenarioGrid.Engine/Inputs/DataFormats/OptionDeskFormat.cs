@@ -12,18 +12,18 @@ namespace ScenarioGrid.Engine.Inputs.DataFormats;
 
 /// <summary>The format of the key <c>positions</c> of a holder of options.</summary>
 /// <remarks>
-/// The table holds the number of accounts, the equity, the spot price, the coins and the number of futures. The futures
-/// and then the options follow. The time to expiry of a perpetual is stored as 0.
+/// The table holds the spot price, and then each account: its equity, its margin mode, its stated maintenance margin or
+/// -1, its coins, the numbers of its futures and options, and those positions. A perpetual's time to expiry is 0.
 /// </remarks>
 internal sealed class OptionDeskFormat : IDataFormat
 {
-    private const int HeaderLength = 5;
+    private const int HeaderLength = 6;
     private const int FutureLength = 3;
     private const int OptionLength = 6;
 
     private static readonly DataKey Quotes = new("quotes", "the option quotes by which the positions are valued");
     private static readonly NumberTable Encoding =
-        new("option-desk 1", HeaderLength + OptionLength * DeskReader.MaxRows);
+        new("option-desk 2", 1 + (HeaderLength + OptionLength) * DeskReader.MaxRows);
 
     public Type DataType => typeof(OptionDesk);
 
@@ -42,22 +42,22 @@ internal sealed class OptionDeskFormat : IDataFormat
             return null;
         }
 
-        var holdings = book.Combine(market: 0);
-        double[] header = [book.Accounts.Count, book.Equity, holdings.Spot, holdings.Coins, holdings.Futures.Count];
-        double[] values = [.. header, .. holdings.Futures.SelectMany(Flatten), .. holdings.Options.SelectMany(Flatten)];
-        return new ImportedData(Encoding.Encode(values), [$"{holdings.Options.Count} positions in options"]);
+        var desk = book.ToDesk();
+        double[] values = [desk.Holdings.Spot, .. desk.Accounts.SelectMany(Flatten)];
+        return new ImportedData(Encoding.Encode(values), [$"{desk.Holdings.Options.Count} positions in options"]);
     }
 
     public IInputData Decode(Table table) => Encoding.Decode(table, ToDesk);
 
     public DataSummary Describe(Table table)
     {
-        var accounts = Encoding.Decode(table, values => values[0]);
-        var (equity, holdings) = Encoding.Decode(table, ToDesk);
+        var desk = Encoding.Decode(table, ToDesk);
+        var holdings = desk.Holdings;
         var firstExpiry = holdings.Options.Min(option => option.Years) * Tick.SecondsPerYear;
         DataFigure[] totals =
         [
-            new("equity", "equity", equity, Usd.Info),
+            new("accounts", "accounts", desk.Accounts.Count, Count.Info),
+            new("equity", "equity", desk.Equity, Usd.Info),
             new("spot", "spot price", holdings.Spot, UsdPerToken.Info),
             new("notional", "notional value", holdings.Notional, Usd.Info),
         ];
@@ -67,12 +67,7 @@ internal sealed class OptionDeskFormat : IDataFormat
             new("futures", "positions in futures", holdings.Futures.Count, Count.Info),
             new("firstExpiry", "time to the first expiry", Math.Round(firstExpiry), Second.Info),
         ];
-        const string Pooled = "the accounts are simulated as one, so the equity of each covers the losses of the "
-            + "others; to keep them apart, give each its own file and instance";
-        return new DataSummary("positions of an options desk", [.. totals, .. positions])
-        {
-            Warnings = accounts > 1 ? [Pooled] : [],
-        };
+        return new DataSummary("accounts with options", [.. totals, .. positions]);
     }
 
     public JsonObject CreateSchema()
@@ -84,6 +79,16 @@ internal sealed class OptionDeskFormat : IDataFormat
         return FileKeys.CreateFileSchema(properties, "file", Quotes.Name);
     }
 
+    private static double[] Flatten(OptionAccount account)
+    {
+        var (_, coins, futures, options) = account.Holdings;
+        return
+        [
+            account.Equity, account.HasPortfolioMargin ? 1 : 0, account.StatedMaintenanceMargin ?? -1, coins,
+            futures.Count, options.Count, .. futures.SelectMany(Flatten), .. options.SelectMany(Flatten),
+        ];
+    }
+
     private static double[] Flatten(DeskFuture future) => [future.Size, future.Price, future.Years ?? 0];
 
     private static double[] Flatten(DeskOption option) =>
@@ -93,12 +98,35 @@ internal sealed class OptionDeskFormat : IDataFormat
     {
         const double MaxTotal = DeskReader.MaxAmount * DeskReader.MaxRows;
         Require(Array.TrueForAll(values, value => Math.Abs(value) <= MaxTotal));
-        Require(values is [>= 1, > 0, > 0, _, >= 0 and <= DeskReader.MaxRows, ..] && double.IsInteger(values[4]));
-        var firstOption = HeaderLength + FutureLength * (int)values[4];
-        Require(firstOption < values.Length);
-        var futures = values[HeaderLength..firstOption].Chunk(FutureLength).Select(ToFuture);
-        var options = values[firstOption..].Chunk(OptionLength).Select(ToOption);
-        return new OptionDesk(values[1], new DeskHoldings(values[2], values[3], [.. futures], [.. options]));
+        Require(values is [> 0, _, ..]);
+        var accounts = new List<OptionAccount>();
+        for (var start = 1; start < values.Length;)
+        {
+            accounts.Add(ReadAccount(values, ref start));
+        }
+
+        Require(accounts.Exists(account => account.Holdings.Options.Count > 0));
+        return new OptionDesk(accounts);
+    }
+
+    /// <summary>Reads the account that starts at an index, and advances that index to the next one.</summary>
+    private static OptionAccount ReadAccount(double[] values, ref int start)
+    {
+        Require(start + HeaderLength <= values.Length);
+        var header = values[start..(start + HeaderLength)];
+        Require(header is [> 0, 0 or 1, -1 or >= 0, _, >= 0 and <= DeskReader.MaxRows, >= 0 and <= DeskReader.MaxRows]);
+        Require(double.IsInteger(header[4]) && double.IsInteger(header[5]));
+        var firstFuture = start + HeaderLength;
+        var firstOption = firstFuture + FutureLength * (int)header[4];
+        start = firstOption + OptionLength * (int)header[5];
+        Require(start <= values.Length);
+        var futures = values[firstFuture..firstOption].Chunk(FutureLength).Select(ToFuture);
+        var options = values[firstOption..start].Chunk(OptionLength).Select(ToOption);
+        return new OptionAccount(header[0], new DeskHoldings(values[0], header[3], [.. futures], [.. options]))
+        {
+            HasPortfolioMargin = header[1] == 1,
+            StatedMaintenanceMargin = header[2] < 0 ? null : header[2],
+        };
     }
 
     private static DeskFuture ToFuture(double[] row)

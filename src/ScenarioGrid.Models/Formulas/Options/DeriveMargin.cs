@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Formulas.Options;
 
 /// <summary>A listed option.</summary>
@@ -5,12 +7,13 @@ namespace ScenarioGrid.Models.Formulas.Options;
 /// <param name="LogMoneyness">ln(F / K), with the forward F of its expiry.</param>
 /// <param name="StdDev">Implied volatility times the square root of the years to expiry.</param>
 /// <param name="Sign">1 for a call, -1 for a put.</param>
-internal readonly record struct DeriveOption(Vec Strike, Vec LogMoneyness, Vec StdDev, double Sign);
+/// <param name="Mark">Value of the option. Only the standard margin reads it.</param>
+internal readonly record struct DeriveOption(Vec Strike, Vec LogMoneyness, Vec StdDev, double Sign, Vec Mark = default);
 
 /// <summary>An expiry, whose options follow each other in the list of all options.</summary>
 /// <param name="FirstOption">Index of its first option.</param>
 /// <param name="OptionCount">Number of its options.</param>
-/// <param name="Years">Time to expiry; positive.</param>
+/// <param name="Years">Time to expiry, or 0 once it has passed.</param>
 /// <param name="Forward">Forward price.</param>
 /// <param name="Rate">Interest rate per year; not negative.</param>
 /// <param name="Confidence">
@@ -41,16 +44,15 @@ internal readonly ref struct DeriveMarket(
     public double StablePrice { get; } = stablePrice;
 }
 
-/// <summary>An account: a portfolio of options, and the effect of its perpetuals and collateral.</summary>
-/// <param name="Portfolio">Index of its portfolio of options, which accounts may share.</param>
+/// <summary>The effect of an account's perpetuals and collateral on its margin.</summary>
 /// <param name="Exposure">Value that moves one to one with the underlying.</param>
 /// <param name="MaintenanceAddOn">Margin outside the scenarios that is part of both margins.</param>
 /// <param name="InitialAddOn">Further margin outside the scenarios, in the initial margin only.</param>
-internal readonly record struct DeriveAccount(
-    int Portfolio, Vec Exposure = default, Vec MaintenanceAddOn = default, Vec InitialAddOn = default);
+internal readonly record struct DeriveAccount(Vec Exposure, Vec MaintenanceAddOn, Vec InitialAddOn);
 
 /// <summary>
-/// The portfolio margin of the options exchange Derive: the equity that an account needs, in the settlement coin.
+/// A portfolio margin under the rules of the options exchange Derive: the equity that an account needs, in the
+/// settlement coin. With other scenarios and constants, it is also that of the generic grids.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -82,12 +84,21 @@ internal readonly record struct DeriveAccount(
 /// </remarks>
 internal sealed class DeriveMargin(DeriveMarginRules rules)
 {
-    private const double SettlementYears = 1800 / Tick.SecondsPerYear;
-
     /// <summary>Replaces a standard deviation of 0, at which an option has its intrinsic value.</summary>
     private const double MinStdDev = 1e-12;
 
-    private readonly DeriveScenario[] _scenarios = [.. rules.Scenarios];
+    private const int MaxStackOptions = 256;
+
+    /// <summary>The moves at which options are priced: the scenarios, no move, and any moves of the basis.</summary>
+    private readonly DeriveScenario[] _moves = ListMoves(rules);
+
+    private readonly double[] _logMultiples = Array.ConvertAll(ListMoves(rules), move => LaneMath.Log(1 + move.Move));
+    private readonly int _scenarioCount = rules.Scenarios.Count;
+
+    /// <summary>The discounted price of each option after each move, by option and then by move.</summary>
+    private Vec[] _prices = [];
+
+    private ExpiryTerms[] _terms = [];
 
     /// <summary>Returns an account with perpetuals added.</summary>
     /// <param name="account">The account without them.</param>
@@ -109,52 +120,71 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
         in DeriveAccount account, Vec value, DeriveContingency haircut, bool isRiskCancelling, double confidence = 1) =>
         Add(account, isRiskCancelling ? value : 0, value, haircut, confidence);
 
-    /// <summary>Computes both margins of every account. Each option is priced once per scenario.</summary>
-    /// <param name="market">Prices and listed options.</param>
-    /// <param name="portfolios">Contracts held of each option, [portfolio][option]; negative when short.</param>
-    /// <param name="accounts">The accounts.</param>
+    /// <summary>Prices every option in every scenario. Call it before <see cref="Compute"/>.</summary>
+    public void Price(in DeriveMarket market)
+    {
+        Array.Resize(ref _prices, market.Options.Length * _moves.Length);
+        Array.Resize(ref _terms, market.Expiries.Length);
+        for (var e = 0; e < _terms.Length; e++)
+        {
+            if (market.Expiries[e].Years > 0)
+            {
+                _terms[e] = ComputeTerms(market.Expiries[e]);
+                PriceExpiry(market, market.Expiries[e], _terms[e]);
+            }
+        }
+    }
+
+    /// <summary>Computes both margins of accounts with the same options. The work grows with those options.</summary>
+    /// <param name="market">Prices and listed options, as last passed to <see cref="Price"/>.</param>
+    /// <param name="options">The options of each of the accounts.</param>
+    /// <param name="accounts">Their perpetuals and collateral.</param>
     /// <param name="initial">Receives the initial margin of each account.</param>
     /// <param name="maintenance">Receives the maintenance margin of each account.</param>
-    public void Compute(in DeriveMarket market, double[][] portfolios, ReadOnlySpan<DeriveAccount> accounts,
+    public void Compute(in DeriveMarket market, ReadOnlySpan<Holding> options, ReadOnlySpan<DeriveAccount> accounts,
         Span<Vec> initial, Span<Vec> maintenance)
     {
-        var count = portfolios.Length;
-        Span<Vec> profits = stackalloc Vec[_scenarios.Length * count];
-        Span<Vec> basisLosses = stackalloc Vec[count];
+        Span<Vec> profits = stackalloc Vec[_scenarioCount];
         profits.Clear();
-        basisLosses.Clear();
-        foreach (ref readonly var expiry in market.Expiries)
+        var basisLoss = Vec.Zero;
+        var addOns = default(DeriveAccount);
+        for (var e = 0; !options.IsEmpty; e++)
         {
-            AddExpiry(market, expiry, portfolios, profits, basisLosses);
-        }
-
-        Span<DeriveAccount> optionAddOns = stackalloc DeriveAccount[count];
-        for (var portfolio = 0; portfolio < count; portfolio++)
-        {
-            optionAddOns[portfolio] = ComputeOptionAddOns(market, portfolios[portfolio]);
+            ref readonly var expiry = ref market.Expiries[e];
+            var held = Holding.TakeBelow(ref options, expiry.FirstOption + expiry.OptionCount);
+            if (!held.IsEmpty && expiry.Years > 0)
+            {
+                basisLoss += AddProfits(expiry, _terms[e], held, profits);
+                addOns = AddContingencies(addOns, market, expiry, held);
+            }
         }
 
         var pegTerm = Math.Max(rules.PegThreshold - market.StablePrice, 0) * rules.PegFactor;
         for (var a = 0; a < accounts.Length; a++)
         {
             ref readonly var account = ref accounts[a];
-            var worstLoss = basisLosses[account.Portfolio];
-            for (var s = 0; s < _scenarios.Length; s++)
+            var worstLoss = basisLoss;
+            for (var s = 0; s < profits.Length; s++)
             {
-                var profit = profits[s * count + account.Portfolio] + account.Exposure * _scenarios[s].Move;
-                worstLoss = Vec.Max(worstLoss, -_scenarios[s].Weight * profit);
+                worstLoss = Vec.Max(worstLoss, -_moves[s].Weight * (profits[s] + account.Exposure * _moves[s].Move));
             }
 
-            var maintenanceAddOn = account.MaintenanceAddOn + optionAddOns[account.Portfolio].MaintenanceAddOn;
-            var initialAddOn = account.InitialAddOn + optionAddOns[account.Portfolio].InitialAddOn;
+            var maintenanceAddOn = account.MaintenanceAddOn + addOns.MaintenanceAddOn;
+            var initialAddOn = account.InitialAddOn + addOns.InitialAddOn;
             maintenance[a] = rules.MaintenanceFactor * worstLoss + maintenanceAddOn;
             initial[a] = (rules.InitialFactor + pegTerm) * worstLoss + maintenanceAddOn + initialAddOn;
         }
     }
 
+    private static DeriveScenario[] ListMoves(DeriveMarginRules rules)
+    {
+        var hasBasis = rules.BasisWeight > 0 || rules.BasisWeightPerYear > 0;
+        double[] plain = hasBasis ? [0, rules.BasisMoveUp, rules.BasisMoveDown] : [0];
+        return [.. rules.Scenarios, .. plain.Select(move => new DeriveScenario(move, DeriveVolatilityShock.None))];
+    }
+
     private DeriveAccount Add(
         in DeriveAccount account, Vec exposure, Vec notional, DeriveContingency contingency, double confidence) => new(
-        account.Portfolio,
         account.Exposure + exposure,
         account.MaintenanceAddOn + notional * contingency.Maintenance,
         account.InitialAddOn + notional * (contingency.Initial + ConfidenceShare(confidence)));
@@ -162,39 +192,35 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
     private double ConfidenceShare(double confidence) =>
         confidence < rules.ConfidenceThreshold ? (1 - confidence) * rules.ConfidenceFactor : 0;
 
-    /// <summary>
-    /// Adds one expiry to the basis losses and to the unweighted profit of each portfolio in each scenario.
-    /// </summary>
-    private void AddExpiry(in DeriveMarket market, in DeriveExpiry expiry, double[][] portfolios, Span<Vec> profits,
-        Span<Vec> basisLosses)
+    /// <summary>Adds the unweighted profit of one expiry in each scenario, and returns its basis loss.</summary>
+    private Vec AddProfits(in DeriveExpiry expiry, in ExpiryTerms terms, ReadOnlySpan<Holding> held, Span<Vec> profits)
     {
-        var count = portfolios.Length;
-        var terms = ComputeTerms(expiry);
-        Span<Vec> currentValues = stackalloc Vec[count];
-        Span<Vec> values = stackalloc Vec[count];
-        Span<Vec> valuesDown = stackalloc Vec[count];
-        Revalue(market, expiry, terms, new(0, DeriveVolatilityShock.None), portfolios, currentValues);
-
-        Revalue(market, expiry, terms, new(rules.BasisMoveUp, DeriveVolatilityShock.None), portfolios, values);
-        Revalue(market, expiry, terms, new(rules.BasisMoveDown, DeriveVolatilityShock.None), portfolios, valuesDown);
-        var basisWeight = rules.BasisWeight + rules.BasisWeightPerYear * expiry.Years;
-        for (var k = 0; k < count; k++)
+        Span<Vec> values = stackalloc Vec[_moves.Length];
+        values.Clear();
+        foreach (var (contract, size) in held)
         {
-            var loss = Vec.Max(currentValues[k] - Vec.Min(values[k], valuesDown[k]), 0);
-            basisLosses[k] += basisWeight * loss;
-        }
-
-        for (var s = 0; s < _scenarios.Length; s++)
-        {
-            Revalue(market, expiry, terms, _scenarios[s], portfolios, values);
-            var isSkew = _scenarios[s].Volatility is DeriveVolatilityShock.Linear or DeriveVolatilityShock.Absolute;
-            for (var k = 0; k < count; k++)
+            var prices = _prices.AsSpan(contract * values.Length, values.Length);
+            for (var move = 0; move < prices.Length; move++)
             {
-                var factor = Vec.Select(values[k] >= 0, terms.LongFactor, terms.ShortFactor);
-                var profit = values[k] * factor - currentValues[k];
-                profits[s * count + k] += isSkew ? -Vec.Abs(profit) : profit;
+                values[move] = Vec.Fma(size, prices[move], values[move]);
             }
         }
+
+        var current = values[profits.Length];
+        for (var s = 0; s < profits.Length; s++)
+        {
+            var profit = values[s] * Vec.Select(values[s] >= 0, terms.LongFactor, terms.ShortFactor) - current;
+            var isSkew = _moves[s].Volatility is DeriveVolatilityShock.Linear or DeriveVolatilityShock.Absolute;
+            profits[s] += isSkew ? -Vec.Abs(profit) : profit;
+        }
+
+        var lowest = current;
+        foreach (var value in values[profits.Length..])
+        {
+            lowest = Vec.Min(lowest, value);
+        }
+
+        return (rules.BasisWeight + rules.BasisWeightPerYear * expiry.Years) * (current - lowest);
     }
 
     private ExpiryTerms ComputeTerms(in DeriveExpiry expiry)
@@ -214,32 +240,43 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
             ShortFactor: shortFactor);
     }
 
-    /// <summary>Computes the discounted value of each portfolio's options of one expiry in a scenario.</summary>
-    private void Revalue(in DeriveMarket market, in DeriveExpiry expiry, in ExpiryTerms terms, DeriveScenario scenario,
-        double[][] portfolios, Span<Vec> values)
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void PriceExpiry(in DeriveMarket market, in DeriveExpiry expiry, in ExpiryTerms terms)
     {
-        var multiple = 1 + scenario.Move * Math.Min(expiry.Years / SettlementYears, 1);
-        var forward = expiry.Forward * multiple;
-        var logMultiple = LaneMath.Log(multiple);
-        values.Clear();
-        for (var c = expiry.FirstOption; c < expiry.FirstOption + expiry.OptionCount; c++)
+        var unsettledShare = Math.Min(expiry.Years * Tick.SecondsPerYear / rules.SettlementSeconds, 1);
+        var options = market.Options.Slice(expiry.FirstOption, expiry.OptionCount);
+        Span<Vec> stdDevs = options.Length <= MaxStackOptions
+            ? stackalloc Vec[options.Length]
+            : new Vec[options.Length];
+        var prices = _prices.AsSpan(expiry.FirstOption * _moves.Length);
+        for (var move = 0; move < _moves.Length; move++)
         {
-            ref readonly var option = ref market.Options[c];
-            var stdDev = Vec.Max(ShockStdDev(option, terms, scenario.Volatility), MinStdDev);
-            var price = terms.Discount
-                * Black76.Price(forward, option.Strike, option.LogMoneyness + logMultiple, stdDev, option.Sign, out _);
-            for (var k = 0; k < values.Length; k++)
+            // The processor overlaps the options of a loop without branches, so two passes are faster than one.
+            for (var c = 0; c < options.Length; c++)
             {
-                values[k] += portfolios[k][c] * price;
+                stdDevs[c] = Vec.Max(ShockStdDev(options[c], terms, _moves[move].Volatility), MinStdDev);
+            }
+
+            var multiple = 1 + _moves[move].Move * unsettledShare;
+            var logMultiple = unsettledShare < 1 ? LaneMath.Log(multiple) : _logMultiples[move];
+            var forward = expiry.Forward * multiple;
+            for (var c = 0; c < options.Length; c++)
+            {
+                ref readonly var option = ref options[c];
+                prices[c * _moves.Length + move] = terms.Discount * Black76.PriceForSum(
+                    forward, option.Strike, option.LogMoneyness + logMultiple, stdDevs[c], option.Sign);
             }
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vec ShockStdDev(in DeriveOption option, in ExpiryTerms terms, DeriveVolatilityShock shock) => shock switch
     {
         DeriveVolatilityShock.Up => Vec.Max(
-            option.StdDev * (1 + rules.VolatilityUp * terms.ShockScale), rules.MinVolatilityUp * terms.SqrtYears),
-        DeriveVolatilityShock.Down => option.StdDev * (1 - rules.VolatilityDown * terms.ShockScale),
+            option.StdDev * (1 + rules.VolatilityUp * terms.ShockScale) + rules.VolatilityAdded * terms.SqrtYears,
+            rules.MinVolatilityUp * terms.SqrtYears),
+        DeriveVolatilityShock.Down =>
+            option.StdDev * (1 - rules.VolatilityDown * terms.ShockScale) - rules.VolatilityAdded * terms.SqrtYears,
         DeriveVolatilityShock.Linear =>
             option.StdDev * SkewMultiple(-option.LogMoneyness, rules.LinearSkewCap, terms.SqrtYears),
         DeriveVolatilityShock.Absolute =>
@@ -256,42 +293,33 @@ internal sealed class DeriveMargin(DeriveMarginRules rules)
         return 1 + Vec.Select(distance >= 0, Vec.Min(change, cap), Vec.Max(change, -cap));
     }
 
-    /// <summary>Computes the contingencies on naked shorts and on options whose feeds have low confidence.</summary>
-    private DeriveAccount ComputeOptionAddOns(in DeriveMarket market, double[] held)
+    /// <summary>Adds the contingencies of one expiry on naked shorts and on feeds with low confidence.</summary>
+    private DeriveAccount AddContingencies(
+        in DeriveAccount addOns, in DeriveMarket market, in DeriveExpiry expiry, ReadOnlySpan<Holding> held)
     {
-        var nakedShorts = Vec.Zero;
-        var lowConfidenceShare = 0.0;
-        foreach (ref readonly var expiry in market.Expiries)
+        var gross = 0.0;
+        var naked = 0.0;
+        var netAtStrike = 0.0;
+        for (var h = 0; h < held.Length; h++)
         {
-            for (var c = expiry.FirstOption; c < expiry.FirstOption + expiry.OptionCount; c++)
+            gross += Math.Abs(held[h].Size);
+            netAtStrike += held[h].Size;
+
+            // A long option covers a short one of the same strike. Strikes that are equal are so on every path.
+            var strike = market.Options[held[h].Contract].Strike[0];
+            if (h == held.Length - 1 || market.Options[held[h + 1].Contract].Strike[0] != strike)
             {
-                lowConfidenceShare += Math.Abs(held[c]) * ConfidenceShare(expiry.Confidence);
-                if (held[c] < 0)
-                {
-                    nakedShorts -= held[c] * NakedShare(market, expiry, held, market.Options[c].Strike);
-                }
+                naked += Math.Max(-netAtStrike, 0);
+                netAtStrike = 0;
             }
         }
 
-        return new DeriveAccount(
-            Portfolio: 0,
-            MaintenanceAddOn: market.Spot * nakedShorts * rules.NakedShorts.Maintenance,
-            InitialAddOn: market.Spot * (nakedShorts * rules.NakedShorts.Initial + lowConfidenceShare));
-    }
-
-    /// <summary>Returns the share of the shorts at a strike that the longs at that strike do not cover.</summary>
-    private static Vec NakedShare(in DeriveMarket market, in DeriveExpiry expiry, double[] held, Vec strike)
-    {
-        var shorts = Vec.Zero;
-        var longs = Vec.Zero;
-        for (var c = expiry.FirstOption; c < expiry.FirstOption + expiry.OptionCount; c++)
+        var initial = naked * rules.NakedShorts.Initial + gross * ConfidenceShare(expiry.Confidence);
+        return addOns with
         {
-            var isSameStrike = Vec.Equal(market.Options[c].Strike, strike);
-            shorts += Vec.Where(isSameStrike, Math.Max(-held[c], 0));
-            longs += Vec.Where(isSameStrike, Math.Max(held[c], 0));
-        }
-
-        return Vec.Max(1 - longs / shorts, 0);
+            MaintenanceAddOn = addOns.MaintenanceAddOn + market.Spot * (naked * rules.NakedShorts.Maintenance),
+            InitialAddOn = addOns.InitialAddOn + market.Spot * initial,
+        };
     }
 
     /// <summary>The numbers of an expiry that are the same in all scenarios and on all paths.</summary>

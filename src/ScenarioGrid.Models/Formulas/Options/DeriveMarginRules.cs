@@ -62,6 +62,12 @@ internal sealed record DeriveMarginRules
     /// <summary>Relative fall of the volatility, 30 days from expiry.</summary>
     public double VolatilityDown { get; init; } = 0.3;
 
+    /// <summary>Absolute rise and fall of the volatility, in addition to the relative ones.</summary>
+    public double VolatilityAdded { get; init; }
+
+    /// <summary>Time before expiry in which the forward is gradually settled, so that only the rest moves.</summary>
+    public double SettlementSeconds { get; init; } = 1800;
+
     /// <summary>Lowest volatility after a rise.</summary>
     public double MinVolatilityUp { get; init; } = 0.4;
 
@@ -131,11 +137,60 @@ internal sealed record DeriveMarginRules
     /// <summary>Contingency on perpetuals.</summary>
     public DeriveContingency Perpetuals { get; init; } = new(0.015, 0.005);
 
-    /// <summary>Haircuts on collateral in the underlying.</summary>
-    public DeriveContingency Underlying { get; init; } = new(0.015, 0.005);
-
     /// <summary>Contingency on short options that no long option of the same strike and expiry covers.</summary>
     public DeriveContingency NakedShorts { get; init; } = new(0.003, 0.002);
+
+    /// <summary>Rules without Derive's charges for interest and basis risk, and without gradual settlement.</summary>
+    private static DeriveMarginRules Grid => new()
+    {
+        LongDiscount = new(1, 0, 0),
+        ShortDiscount = new(1, 0, 0),
+        BasisWeight = 0,
+        BasisWeightPerYear = 0,
+        SettlementSeconds = 0,
+    };
+
+    /// <summary>
+    /// Creates 16 scenarios modelled on CME SPAN. The price moves in thirds of the range, with volatility up and down
+    /// by an absolute amount. Two extreme moves of twice the range have a weight of one third.
+    /// </summary>
+    /// <remarks>Source: L. McMillan, "Options as a Strategic Investment".</remarks>
+    /// <param name="range">The largest relative price move of the regular scenarios.</param>
+    /// <param name="shock">Volatility moves by 0.2 times this value, which is ten points at the default.</param>
+    public static DeriveMarginRules CreateGrid16(double range, double shock = 0.5) => Grid with
+    {
+        Scenarios =
+        [
+            .. ListRegular(range, stepsPerSide: 3, [DeriveVolatilityShock.Up, DeriveVolatilityShock.Down]),
+            new(-2 * range, DeriveVolatilityShock.None, Weight: 0.33),
+            new(2 * range, DeriveVolatilityShock.None, Weight: 0.33),
+        ],
+        VolatilityUp = 0,
+        VolatilityDown = 0,
+        MinVolatilityUp = 0,
+        VolatilityAdded = 0.2 * shock,
+    };
+
+    /// <summary>
+    /// Creates 35 scenarios modelled on Deribit. The price moves in quarters of the range, with volatility up,
+    /// unchanged and down. Extreme moves have the weight range / move (assumed).
+    /// </summary>
+    /// <remarks>Source: Deribit, "Portfolio Margin" (support pages).</remarks>
+    /// <param name="range">The largest relative price move of the regular scenarios.</param>
+    /// <param name="shock">The relative rise of volatility for a 30-day expiry. The fall is half as large.</param>
+    public static DeriveMarginRules CreateGrid35(double range, double shock = 0.5) => Grid with
+    {
+        Scenarios =
+        [
+            .. ListRegular(
+                range, stepsPerSide: 4,
+                [DeriveVolatilityShock.Up, DeriveVolatilityShock.None, DeriveVolatilityShock.Down]),
+            .. ListTails(range),
+        ],
+        VolatilityUp = shock,
+        VolatilityDown = 0.5 * shock,
+        MinVolatilityUp = 0.5,
+    };
 
     /// <summary>Creates Derive's 33 scenarios for a range of the price: 23 within it, 8 tails and 2 skews.</summary>
     /// <param name="priceRange">Largest relative move of the regular scenarios; Derive's is 0.18.</param>
@@ -156,13 +211,20 @@ internal sealed record DeriveMarginRules
             }
         }
 
-        foreach (var move in (double[])[-0.66, -0.33, 0.5, 1, 2, 3, 4, 5])
-        {
-            scenarios.Add(new(move, DeriveVolatilityShock.Up, Math.Min(TailShare * priceRange / Math.Abs(move), 1)));
-        }
-
+        scenarios.AddRange(ListTails(TailShare * priceRange));
         scenarios.Add(new(0, DeriveVolatilityShock.Linear));
         scenarios.Add(new(0, DeriveVolatilityShock.Absolute));
         return [.. scenarios];
     }
+
+    private static IEnumerable<DeriveScenario> ListRegular(
+        double range, int stepsPerSide, DeriveVolatilityShock[] shocks) =>
+        from step in Enumerable.Range(-stepsPerSide, 2 * stepsPerSide + 1)
+        from shock in shocks
+        select new DeriveScenario(range * step / stepsPerSide, shock);
+
+    /// <summary>Returns extreme moves, weighted so that a linear position loses at most a given share.</summary>
+    private static IEnumerable<DeriveScenario> ListTails(double share) =>
+        from move in (double[])[-0.66, -0.33, 0.5, 1, 2, 3, 4, 5]
+        select new DeriveScenario(move, DeriveVolatilityShock.Up, Math.Min(share / Math.Abs(move), 1));
 }

@@ -54,45 +54,4 @@ public static class DeskValuation
         ArgumentNullException.ThrowIfNull(holdings);
         return ComputeValue(holdings.Move(priceMove, volatilityMove)) - ComputeValue(holdings);
     }
-
-    /// <summary>Computes the equity in dollars that Derive's portfolio margin requires for the positions.</summary>
-    /// <remarks>Dated futures, which Derive does not list, count as perpetuals. So do borrowed coins.</remarks>
-    public static (double Initial, double Maintenance) ComputeDeriveMargin(DeskHoldings holdings)
-    {
-        ArgumentNullException.ThrowIfNull(holdings);
-        var rules = new DeriveMarginRules();
-        var margin = new DeriveMargin(rules);
-        var spot = holdings.Spot;
-        var collateral = Math.Max(holdings.Coins, 0) * spot;
-        var account = margin.AddCollateral(new(Portfolio: 0), collateral, rules.Underlying, isRiskCancelling: true);
-        account = margin.AddPerpetuals(account, Math.Min(holdings.Coins, 0), spot, spot);
-        foreach (var future in holdings.Futures)
-        {
-            account = margin.AddPerpetuals(account, future.Size, future.Price, spot);
-        }
-
-        var expiries = new List<DeriveExpiry>();
-        var options = new List<DeriveOption>();
-        var sizes = new List<double>();
-        foreach (var expiry in holdings.Options.GroupBy(option => option.Years))
-        {
-            // Derive has one forward per expiry.
-            var forward = expiry.Average(option => option.Forward);
-            expiries.Add(new DeriveExpiry(options.Count, expiry.Count(), expiry.Key, forward));
-            options.AddRange(expiry.Select(option => ToDeriveOption(option, forward)));
-            sizes.AddRange(expiry.Select(option => option.Size));
-        }
-
-        Span<Vec> initial = [0];
-        Span<Vec> maintenance = [0];
-        var market = new DeriveMarket(spot, expiries.ToArray(), options.ToArray());
-        margin.Compute(market, [[.. sizes]], [account], initial, maintenance);
-        return (initial[0][0], maintenance[0][0]);
-    }
-
-    private static DeriveOption ToDeriveOption(DeskOption option, double forward)
-    {
-        var stdDev = option.Volatility * Math.Sqrt(option.Years);
-        return new DeriveOption(option.Strike, LaneMath.Log(forward / option.Strike), stdDev, option.CallPutSign);
-    }
 }

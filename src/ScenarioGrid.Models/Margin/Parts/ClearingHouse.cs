@@ -75,8 +75,13 @@ public sealed class ClearingHouse : Part
     [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Fraction> CapitalPerNotional { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
+    /// <summary>Initial margin that the terms require of all accounts at the start.</summary>
+    [DisplayName("required margin")] [Goal(MeasureGoal.CapitalEfficiency)]
+    [Bounds(0)] public Lane<Usd> RequiredMargin { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
     /// <summary>
-    /// Value of the positions that are below their maintenance margin at the start, before any price move.
+    /// Value of the positions that are below their maintenance margin at the start, before any price move and before
+    /// traders adapt.
     /// </summary>
     [Goal(MeasureGoal.Security)]
     [Bounds(0)] public Lane<Usd> LiquidatableAtStart { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -136,6 +141,7 @@ public sealed class ClearingHouse : Part
         LossAllocation.InsuranceFund[i] = _p.InitialInsuranceFund;
         Backstop.Start(i);
         MarginPerNotional[i] = _book.Margin / _book.Interest.Total;
+        RequiredMargin[i] = _book.RequiredMargin;
         LiquidatableAtStart[i] = _book.Liquidatable;
     }
 

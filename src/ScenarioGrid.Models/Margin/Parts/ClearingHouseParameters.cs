@@ -20,17 +20,14 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     /// </summary>
     public MarginBook? Positions { get; init; }
 
-    /// <summary>
-    /// Whether traders have adapted to initialMargin before the start, so that they use a lower one. Without a
-    /// file of markets, they also meet a higher one. If false, the positions stay as they are when the margins change.
-    /// </summary>
-    public bool TradersAdapt { get; init; }
+    /// <summary>The response of the accounts to the margin terms.</summary>
+    public OpeningEquityParameters Opening { get; init; } = new();
 
     /// <summary>
     /// Initial margin under which the positions were opened. The default, none, stands for initialMargin under
-    /// current, or else in the scenario. Generated positions do not use it if tradersAdapt is true.
+    /// current, or else in the scenario.
     /// </summary>
-    [Bounds(0.0005, 1, AllowsNone = true), DefaultsToBaseValue("initialMargin")]
+    [Bounds(0.0005, 1, AllowsNone = true), DefaultsToBaseValue("initialMargin", AppliesWithData = true)]
     public Quantity<Fraction> BookInitialMargin { get; init; } = new(Quantity.None);
 
     /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
@@ -62,7 +59,7 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     /// Margin required to open a position, as a share of its value. Its inverse is the maximum leverage (dYdX 2 to
     /// 20 %, Hyperliquid 2.5 to 33 %).
     /// </summary>
-    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(TradersAdapt))]
+    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
     [Bounds(0.0005, 1)] public Quantity<Fraction> InitialMargin { get; init; } = new(0.05);
 
     /// <summary>Share of the initial margin below which a position is liquidated (dYdX 60 %, small tokens 50 %;
@@ -164,13 +161,16 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> GetWarnings()
     {
-        if (!TradersAdapt && !BookInitialMargin.IsNone && InitialMargin < BookInitialMargin)
+        if (!Opening.TradersAdapt && !BookInitialMargin.IsNone && InitialMargin < BookInitialMargin)
         {
             yield return ("initialMargin", "initialMargin allows more leverage than when the positions were "
                 + "opened, but new positions are not simulated, so the change looks safer than it is in the long "
                 + "run; set 'tradersAdapt: true' to let traders use that leverage");
         }
     }
+
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive() => Opening.GetInactive();
 
     /// <inheritdoc/>
     public void Adapt(ParameterChanges changes)

@@ -11,7 +11,7 @@ internal sealed record MarketTerms
     /// Margin required to open a position, as a share of its value. In the first tier, it also raises any lower rate of
     /// a later tier. The default is the value in the file of markets.
     /// </summary>
-    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(ClearingHouseParameters.TradersAdapt))]
+    [RiskTerm(Looser.Lower, BookTerm.LiquidationThreshold, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
     public double InitialMargin { get; init; }
 
     /// <summary>
@@ -23,7 +23,7 @@ internal sealed record MarketTerms
 
     /// <summary>Value of a position above which the rates of the tier apply. With none, there is no such tier.
     /// </summary>
-    [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(ClearingHouseParameters.TradersAdapt))]
+    [RiskTerm(Looser.Higher, BookTerm.LiquidationThreshold, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
     public double Start { get; init; }
 
     /// <summary>Maximum value of the positions on each side. A cap below the present value closes none.</summary>

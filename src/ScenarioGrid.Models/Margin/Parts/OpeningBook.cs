@@ -18,9 +18,12 @@ internal sealed class OpeningBook
     private OpeningBook(ClearingHouseParameters p)
     {
         var stated = p.Positions ?? Generate(p);
-        var terms = MarketTerms.Configure(stated, p);
-        Today = p.TradersAdapt && p.Positions is not null ? Adapt(terms, stated, p) : terms;
-        var filled = OpenInterestFill.Apply(Today, stated, market => MarketTerms.IsFilled(market, p.MarketSettings));
+        MarginBook Fill(MarginBook book) =>
+            OpenInterestFill.Apply(book, stated, market => MarketTerms.IsFilled(market, p.MarketSettings));
+        Today = MarketTerms.Configure(stated, p);
+        var responds = p.Opening.TradersAdapt || p.Opening.WithdrawingAccounts > 0;
+        var unadapted = Fill(Today);
+        var filled = responds ? Fill(Respond(Today, stated, p)) : unadapted;
         var factors = stated.Pricing?.Factors.ToList();
         _factorOfMarket = [.. filled.Markets.Select(market => factors?.IndexOf(market.Factor) ?? 0)];
 
@@ -40,11 +43,12 @@ internal sealed class OpeningBook
             .ToLookup(leg => (Legs[leg].Factor, Legs[leg].IsLong));
         Interest = SumInterest(legs);
         Margin = sums.Sum(sum => Math.Max(sum.Equity, 0));
-        Liquidatable = filled.Accounts.Select(account => filled.Evaluate(account))
+        RequiredMargin = legs.Sum(leg => leg.InitialRate * leg.Value);
+        Liquidatable = unadapted.Accounts.Select(account => unadapted.Evaluate(account))
             .Sum(state => state.IsLiquidatable ? state.Value : 0);
     }
 
-    /// <summary>Today's accounts under the terms of the configuration, before caps are filled.</summary>
+    /// <summary>Today's accounts under the terms of the configuration, before they adapt and fill caps.</summary>
     public MarginBook Today { get; }
 
     /// <summary>The rows that are net long, and then the others, each by descending leverage.</summary>
@@ -59,13 +63,20 @@ internal sealed class OpeningBook
     /// <summary>The equity of all solvent rows.</summary>
     public double Margin { get; }
 
-    /// <summary>The value of the accounts that are below their maintenance margin.</summary>
+    /// <summary>The initial margin of all positions.</summary>
+    public double RequiredMargin { get; }
+
+    /// <summary>The value of the accounts that are below their maintenance margin before they adapt.</summary>
     public double Liquidatable { get; }
 
     /// <summary>Returns the book of a configuration.</summary>
     public static OpeningBook Get(ClearingHouseParameters p)
     {
-        double[] margins = [p.InitialMargin, p.MaintenanceFraction, p.BookInitialMargin, p.TradersAdapt ? 1 : 0];
+        double[] margins =
+        [
+            p.InitialMargin, p.MaintenanceFraction, p.BookInitialMargin, p.Opening.TradersAdapt ? 1 : 0,
+            p.Opening.WithdrawingAccounts, p.Opening.WithdrawalMargin,
+        ];
         return p.Positions is { } book
             ? Cache.Get(book, [.. margins, .. p.MarketSettings.Values], () => new OpeningBook(p))
             : new OpeningBook(p);
@@ -91,7 +102,7 @@ internal sealed class OpeningBook
     private static MarginBook Generate(ClearingHouseParameters p)
     {
         var cohorts = (int)p.Cohorts;
-        var minMargin = p.TradersAdapt || p.BookInitialMargin.IsNone ? p.InitialMargin : p.BookInitialMargin;
+        var minMargin = p.BookInitialMargin.IsNone ? p.InitialMargin : p.BookInitialMargin;
         var marginMultiple = p.MarginMode == MarginMode.Cross ? 1 + p.FreeCollateralShare : 1;
         var value = p.OpenInterest / cohorts;
         var accounts = new List<MarginAccount>();
@@ -107,28 +118,22 @@ internal sealed class OpeningBook
         return new MarginBook([new MarginMarket("", MarkPrice: 1, Factor: "")], accounts);
     }
 
-    /// <summary>Lets each account use any lower initial margin, by withdrawing the same share of its equity.</summary>
-    /// <remarks>Without tiers, accounts also receive the margin that they lack under a higher rate.</remarks>
-    private static MarginBook Adapt(MarginBook terms, MarginBook stated, ClearingHouseParameters p)
+    /// <summary>Gives the accounts the equity that they have after their response to the terms.</summary>
+    private static MarginBook Respond(MarginBook terms, MarginBook stated, ClearingHouseParameters p)
     {
-        static double GetMargin(MarginBook book, MarginPosition position) =>
-            book.Markets[position.Market].GetInitialMargin(book.GetValue(position));
+        var marginToday = p.BookInitialMargin.IsNone ? p.InitialMargin : p.BookInitialMargin;
+        var today = stated.HasTiers ? stated : MarketTerms.Configure(stated, p with { InitialMargin = marginToday });
+        static double GetMargin(MarginBook book, MarginAccount account) =>
+            account.Positions.Sum(held => book.Markets[held.Market].GetInitialMargin(book.GetValue(held)));
 
-        double GetEquity(MarginAccount account)
-        {
-            if (stated.HasTiers)
-            {
-                var today = account.Positions.Sum(position => GetMargin(stated, position));
-                var lowest = account.Positions.Sum(held => Math.Min(GetMargin(stated, held), GetMargin(terms, held)));
-                return Math.Min(account.Equity * (lowest / today), account.Equity);
-            }
-
-            var required = account.Positions.Sum(position => GetMargin(terms, position));
-            var relief = p.BookInitialMargin.IsNone ? 1 : Math.Min(p.InitialMargin / p.BookInitialMargin, 1);
-            return Math.Max(account.Equity * relief, required);
-        }
-
-        return terms with { Accounts = [.. terms.Accounts.Select(a => a with { Equity = GetEquity(a) })] };
+        var accounts = terms.Accounts.Select(account => new OpeningEquity.Account(
+            account.Equity,
+            account.Positions.Sum(terms.GetValue),
+            IsLong: account.Positions.Sum(held => held.Size * terms.Markets[held.Market].MarkPrice) > 0,
+            GetMargin(today, account),
+            GetMargin(terms, account)));
+        var equities = OpeningEquity.Compute([.. accounts], p.Opening);
+        return terms with { Accounts = [.. terms.Accounts.Select((a, index) => a with { Equity = equities[index] })] };
     }
 
     private RowSum Sum(MarginBook book, MarginAccount[] accounts)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Formulas.Routing;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
@@ -23,7 +24,7 @@ public sealed record OptionAccountParameters : PartParameters
 
     /// <summary>
     /// Share of traders' collateral and of the insurance fund that is held in the underlying token and moves with its
-    /// price.
+    /// price. With a file of accounts, it applies only to the fund.
     /// </summary>
     [Bounds(0, 1)] public Quantity<Fraction> TokenCollateral { get; init; } = new(0);
 
@@ -55,6 +56,9 @@ public sealed record OptionAccountParameters : PartParameters
 /// </remarks>
 public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int accountsPerKind) : Part
 {
+    /// <summary>The weights by which the accounts share a loss.</summary>
+    private readonly Vec[] _weights = new Vec[traders.Kinds * accountsPerKind];
+
     /// <summary>Loss waterfall: the insurance fund's tokens pay first, then its cash.</summary>
     [PaidFrom("insuranceFund", "adlLoss", "socialisedLoss", Port = nameof(Waterfall.InsuranceDraw))]
     public Waterfall Waterfall { get; } = new();
@@ -159,7 +163,15 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         Share[account, i] = 1;
     }
 
-    /// <summary>Marks all contracts. Expired contracts are settled and relisted with the same holders.</summary>
+    /// <summary>Funds an account of a file, whose equity includes a number of tokens.</summary>
+    public void Open(int i, int account, double equity, double tokens)
+    {
+        Tokens[account, i] = tokens;
+        Balance[account, i] = equity - tokens * OraclePrice[i] - PositionValue(i, account / accountsPerKind);
+        Share[account, i] = 1;
+    }
+
+    /// <summary>Marks all contracts. Expired ones are settled, and any new ones get the same holders.</summary>
     public void Mark(int i, OptionBook book)
     {
         for (var e = 0; e < book.Expiries; e++)
@@ -248,7 +260,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             offsetTokens = Deleverage(i, takeovers, ref loss);
         }
 
-        Span<Vec> equities = stackalloc Vec[Balance.Rows];
+        var equities = _weights;
         for (var a = 0; a < equities.Length; a++)
         {
             equities[a] = Vec.Max(isLastTick ? MarketEquity(i, a) : Equity(i, a), 0);
@@ -265,7 +277,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// </summary>
     private Vec Deleverage(int i, in TakeoverLoss takeovers, ref Vec loss)
     {
-        Span<Vec> gains = stackalloc Vec[Balance.Rows];
+        var gains = _weights;
         var priceReturn = OraclePrice[i] * TokensPerInitialDollar[i] - 1;
         var profitableSize = Vec.Zero;
         for (var a = 0; a < gains.Length; a++)
@@ -325,9 +337,11 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     /// </summary>
     private void TransferOptionValue(int i, OptionBook book, int expiry, double sign)
     {
-        for (var a = 0; a < traders.Options.Length * accountsPerKind; a++)
+        for (var a = 0; a < Balance.Rows; a++)
         {
-            var optionValue = traders.Sum(a / accountsPerKind, book, book.Mark, i, expiry, expiry + 1);
+            ReadOnlySpan<Holding> held = traders.Options[a / accountsPerKind];
+            Holding.TakeBelow(ref held, book.First(expiry));
+            var optionValue = OptionTraders.Sum(Holding.TakeBelow(ref held, book.First(expiry + 1)), book.Mark, i);
             var paid = sign * Share[a, i] * TokensPerInitialDollar[i] * optionValue;
             Balance[a, i] += paid;
             CounterpartyBalance[i] -= paid;
@@ -343,14 +357,14 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         book.ValueAll(i, MarketPrice(i));
         for (var k = 0; k < traders.Options.Length; k++)
         {
-            OptionMarketValue[k, i] = traders.Sum(k, book, book.Mark, i, 0, book.Expiries);
-            OptionDelta[k, i] = traders.Sum(k, book, book.Delta, i, 0, book.Expiries);
+            OptionMarketValue[k, i] = OptionTraders.Sum(traders.Options[k], book.Mark, i);
+            OptionDelta[k, i] = OptionTraders.Sum(traders.Options[k], book.Delta, i);
         }
 
         book.ValueAll(i, OraclePrice[i]);
         for (var k = 0; k < traders.Options.Length; k++)
         {
-            OptionValue[k, i] = traders.Sum(k, book, book.Mark, i, 0, book.Expiries);
+            OptionValue[k, i] = OptionTraders.Sum(traders.Options[k], book.Mark, i);
         }
     }
 }

@@ -31,8 +31,11 @@ public enum MarginModel
 }
 
 /// <summary>Parameters of <see cref="OptionMargin"/>.</summary>
-public sealed record OptionMarginParameters : PartParameters
+public sealed record OptionMarginParameters : PartParameters, IConstrainedParameters
 {
+    private const double DeriveAddOn = 0.03;
+    private const double GridAddOn = 0.015;
+
     /// <summary>
     /// Margin methodology. The value derive selects Derive's portfolio margin (PMRM2), and gives Derive's own scenarios
     /// at the default priceRange and volatilityShock. The grids are generic and do not reproduce any exchange's margin.
@@ -41,92 +44,107 @@ public sealed record OptionMarginParameters : PartParameters
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
     /// <summary>
-    /// Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %). Accounts without options
-    /// always have an initial margin of 10 % and a maintenance margin of 6.5 %.
+    /// Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %). It does not affect accounts
+    /// with the standard margin, which are by default those without options.
     /// </summary>
-    [Sourced("Derive")] [RiskTerm(Looser.Neither)]
+    [Sourced("Derive")] [RiskTerm(Looser.Lower, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
 
     /// <summary>
     /// Relative increase in volatility in a grid's upward scenarios, for a 30-day expiry (Deribit and Derive 50 %). The
     /// model grid-16 instead applies an absolute shift of one fifth of this value.
     /// </summary>
-    [Sourced("Derive")] [RiskTerm(Looser.Neither)]
+    [Sourced("Derive")] [RiskTerm(Looser.Lower, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
     [Bounds(0, 1.5)] public Quantity<Fraction> VolatilityShock { get; init; } = new(0.5);
+
+    /// <summary>Share of the worst loss in the scenarios that is part of the maintenance margin.</summary>
+    [Sourced("Derive")] [RiskTerm(Looser.Neither)]
+    [Bounds(0.1, 1)] public Quantity<Fraction> MaintenanceFactor { get; init; } = new(0.8);
+
+    /// <summary>
+    /// Maintenance margin on perpetuals in addition to the scenarios, as a share of their value. The initial margin is
+    /// a third higher. With none, it is 3 % under derive, as deployed in December 2025, and 1.5 % under the grids.
+    /// </summary>
+    [Sourced("Derive")] [RiskTerm(Looser.Lower, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
+    [Bounds(0, 1, AllowsNone = true)] public Quantity<Fraction> PerpetualAddOn { get; init; } = new(Quantity.None);
+
+    /// <summary>
+    /// Maintenance margin on collateral in the underlying in addition to the scenarios, as a share of its value. The
+    /// initial margin is a third higher. The default is that of Derive's test cases. In December 2025, it deployed
+    /// 10.6 % for BTC and 5.6 % for ETH.
+    /// </summary>
+    [RiskTerm(Looser.Lower, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
+    [Bounds(0, 0.5)] public Quantity<Fraction> CollateralHaircut { get; init; } = new(0.015);
+
+    /// <summary>Initial margin of perpetuals under the standard margin, as a share of their value.</summary>
+    [Sourced("Derive")] [RiskTerm(Looser.Lower, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
+    [Bounds(0.001, 1)] public Quantity<Fraction> StandardInitialMargin { get; init; } = new(0.1);
+
+    /// <summary>Maintenance margin of perpetuals under the standard margin, as a share of their value.</summary>
+    [Sourced("Derive")] [RiskTerm(Looser.Neither)]
+    [Bounds(0.0005, 1)] public Quantity<Fraction> StandardMaintenanceMargin { get; init; } = new(0.065);
 
     /// <summary>
     /// Equity above the maintenance margin that a liquidation restores, as a share of that margin (Derive 15 %).
     /// </summary>
     [Sourced("Derive")]
     [Bounds(0.01, 5)] public Quantity<Fraction> LiquidationBuffer { get; init; } = new(0.15);
-}
 
-/// <summary>
-/// The positions for which <see cref="OptionMargin"/> computes margins. Each kind of trader has the same number of
-/// accounts, which differ only in their collateral. Market makers are the first kind.
-/// </summary>
-/// <param name="options">Contracts held, [kind][contract]. Kinds without options come last and have no row.</param>
-/// <param name="perpetuals">Perpetuals of each kind, in tokens.</param>
-/// <param name="collateral">Collateral of each account that is held in the underlying, in tokens.</param>
-public readonly ref struct MarginPositions(
-    double[][] options, ReadOnlySpan<Vec> perpetuals, ReadOnlySpan<Vec> collateral)
-{
-    /// <summary>Contracts held, [kind][contract].</summary>
-    public double[][] Options { get; } = options;
+    /// <summary>Returns the add-on on perpetuals, which by default depends on the model.</summary>
+    public double GetPerpetualAddOn() =>
+        PerpetualAddOn.IsNone ? (MarginModel == MarginModel.Derive ? DeriveAddOn : GridAddOn) : PerpetualAddOn;
 
-    /// <summary>Perpetuals of each kind, in tokens.</summary>
-    public ReadOnlySpan<Vec> Perpetuals { get; } = perpetuals;
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Message)> Check()
+    {
+        if (StandardMaintenanceMargin > StandardInitialMargin)
+        {
+            yield return ("standardMaintenanceMargin", FormattableString.Invariant(
+                $"standardMaintenanceMargin is {100 * StandardMaintenanceMargin:G6} %, which is above ")
+                + "standardInitialMargin; change both");
+        }
+    }
 
-    /// <summary>Token collateral of each account, grouped by kind of trader.</summary>
-    public ReadOnlySpan<Vec> Collateral { get; } = collateral;
-
-    /// <summary>Number of accounts per kind of trader.</summary>
-    public int AccountsPerKind { get; } = collateral.Length / perpetuals.Length;
+    /// <inheritdoc/>
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive()
+    {
+        string[] ofScenarios =
+            ["priceRange", "volatilityShock", "maintenanceFactor", "perpetualAddOn", "collateralHaircut"];
+        return MarginModel is MarginModel.Isolated or MarginModel.Cross
+            ? ofScenarios.Select(name => (name, "set marginModel to derive, grid-16 or grid-35"))
+            : [];
+    }
 }
 
 /// <summary>Initial and maintenance margin of portfolios of options and perpetuals.</summary>
 /// <remarks>
-/// <para>Perpetuals and short options count at their notional value:</para>
+/// <para>Perpetuals, tokens and naked short options count at their notional value:</para>
 /// <code>
-/// standard initial      = option margin from <see cref="StandardMargin"/> + 10 % * perpetuals
-/// standard maintenance  = option margin from <see cref="StandardMargin"/> + 6.5 % * perpetuals
-/// grid initial          = worst loss + 0.5 % * short options + 2 % * perpetuals
-/// grid maintenance      = 0.8 * worst loss + 0.3 % * short options + 1.5 % * perpetuals
+/// standard initial       = option margin + standardInitialMargin * perpetuals + 25 % * tokens
+/// standard maintenance   = option margin + standardMaintenanceMargin * perpetuals + 20 % * tokens
+/// add-on                 = perpetualAddOn * perpetuals + collateralHaircut * tokens
+/// portfolio initial      = worst loss + 4 / 3 * add-on + 0.5 % * naked shorts
+/// portfolio maintenance  = maintenanceFactor * worst loss + add-on + 0.3 % * naked shorts
 /// </code>
 /// <para>
-/// The model derive uses <see cref="DeriveMargin"/>, assuming no interest, fully trusted price feeds and a settlement
-/// currency at its peg. Token collateral moves with the price in its scenarios and has a haircut of 2 % (maintenance
-/// 1.5 %).
+/// The option margin is that of <see cref="StandardMargin"/>, and the worst loss that of <see cref="DeriveMargin"/>,
+/// assuming no interest, fully trusted price feeds and a settlement currency at its peg. The grids have other
+/// scenarios, and no charges for interest or basis risk. Token collateral moves with the price in all scenarios.
 /// </para>
-/// <para>Accounts without options have the standard margin under every model. Under derive their token collateral has
-/// the haircut of Derive's standard margin, 25 % (maintenance 20 %). The other models apply no haircut.</para>
-/// <para>Source: Derive (standard margin and PMRM2); for grids <see cref="MarginGrid"/>.</para>
+/// <para>Accounts without options have the standard margin under every model, unless a file states otherwise.</para>
+/// <para>Source: Derive (standard margin and PMRM2). The grids reproduce only the scenarios of Deribit and CME SPAN,
+/// not their complete margin rules.</para>
 /// </remarks>
 public sealed class OptionMargin(OptionMarginParameters p) : Part
 {
-    private const double StandardInitialHaircut = 0.25;
-    private const double StandardMaintenanceHaircut = 0.2;
-
     /// <summary>Share of the margin that may still be missing from the buffer when an auction ends.</summary>
     private const double AuctionTolerance = 0.002;
 
-    private static readonly DeriveContingency PortfolioHaircut = new DeriveMarginRules().Underlying;
+    private readonly MarginEngine _engine = new(p);
 
-    private readonly StandardMargin _standard = new();
-
-    private readonly DeriveMargin? _derive = p.MarginModel != MarginModel.Derive ? null : new(new DeriveMarginRules
-    {
-        Scenarios = DeriveMarginRules.CreateScenarios(p.PriceRange),
-        VolatilityUp = p.VolatilityShock,
-        VolatilityDown = 0.6 * p.VolatilityShock,
-    });
-
-    private readonly MarginGrid? _grid = p.MarginModel switch
-    {
-        MarginModel.Grid16 => MarginGrid.Create16(p.PriceRange, p.VolatilityShock),
-        MarginModel.Grid35 => MarginGrid.Create35(p.PriceRange, p.VolatilityShock),
-        _ => null,
-    };
+    private DeriveExpiry[] _expiries = [];
+    private DeriveOption[] _options = [];
+    private Vec _price;
 
     /// <summary>
     /// Factor by which a market maker's margin rises because the book must be split across several accounts.
@@ -141,9 +159,6 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
 
     /// <summary>Liquidator's cost from gas and pricing errors, as a share of the account's notional value.</summary>
     public Lane<Fraction> CostShare { get; } = Lane.Input<Fraction>("pricer.costShare", fallback: 0);
-
-    /// <summary>True when the margin of an account depends on its token collateral.</summary>
-    public bool HasCollateralHaircut => _derive is not null;
 
     /// <summary>
     /// Returns the share of an under-margined account that liquidators can take over in a tick. They act only if the
@@ -164,115 +179,28 @@ public sealed class OptionMargin(OptionMarginParameters p) : Part
     /// </summary>
     public static Vec ShareToRestoreMargin(Vec deficit, Vec proceeds) => deficit / (deficit + Vec.Max(proceeds, 0));
 
-    /// <summary>
-    /// Precomputes the values that depend on the time to each expiry. They are the same on all paths.
-    /// </summary>
-    public void Begin(OptionBook book) => _grid?.Begin(book);
-
-    /// <summary>
-    /// Computes the initial and maintenance margin of each account at the book's marks. The results scale with the
-    /// position sizes, and are in dollars if the sizes are in tokens.
-    /// </summary>
-    /// <param name="book">The listed options.</param>
-    /// <param name="i">Index of the vector of paths.</param>
-    /// <param name="price">Price of the underlying.</param>
-    /// <param name="positions">Positions and token collateral of the accounts.</param>
-    /// <param name="initial">Receives the initial margin of each account.</param>
-    /// <param name="maintenance">Receives the maintenance margin of each account.</param>
-    public void ComputeMargins(
-        OptionBook book, int i, Vec price, in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance)
+    /// <summary>Reads a book that is valued at the given price. Call it before <see cref="Compute"/>.</summary>
+    internal void Price(OptionBook book, int i, Vec price)
     {
-        var optionKinds = positions.Options.Length;
-        if (_derive is not null)
+        Array.Resize(ref _expiries, book.Expiries);
+        for (var e = 0; e < _expiries.Length; e++)
         {
-            ComputeDeriveMargins(_derive, book, i, price, positions, initial, maintenance);
+            var count = book.First(e + 1) - book.First(e);
+            _expiries[e] = new DeriveExpiry(book.First(e), count, book.YearsToExpiry(e), price * book.GetBasis(e));
         }
 
-        Span<Vec> worstLosses = stackalloc Vec[optionKinds];
-        worstLosses.Clear();
-        _grid?.ComputeWorstLosses(book, i, price, positions.Options, positions.Perpetuals[..optionKinds], worstLosses);
-        for (var kind = _derive is null ? 0 : optionKinds; kind < positions.Perpetuals.Length; kind++)
+        Array.Resize(ref _options, book.Contracts);
+        for (var c = 0; c < _options.Length; c++)
         {
-            var notional = Vec.Abs(positions.Perpetuals[kind]) * price;
-            var options = kind < optionKinds ? positions.Options[kind] : null;
-            var margins = _grid is not null && options is not null
-                ? ComputeGridMargins(worstLosses[kind], notional, TotalShortSize(options) * price)
-                : ComputeStandardMargins(book, i, price, notional, options);
-            for (var a = kind * positions.AccountsPerKind; a < (kind + 1) * positions.AccountsPerKind; a++)
-            {
-                var collateral = HasCollateralHaircut ? positions.Collateral[a] * price : 0;
-                initial[a] = margins.Initial + StandardInitialHaircut * collateral;
-                maintenance[a] = margins.Maintenance + StandardMaintenanceHaircut * collateral;
-            }
+            _options[c] = new DeriveOption(
+                book.Strike[c, i], book.LogMoneyness[c, i], book.StdDev[c, i], book.CallPutSign(c), book.Mark[c, i]);
         }
 
-        // Market makers come first. Only their books are too large for a single account.
-        for (var a = 0; a < positions.AccountsPerKind; a++)
-        {
-            initial[a] *= SplitMarginMultiple[i];
-            maintenance[a] *= SplitMarginMultiple[i];
-        }
+        _price = price;
+        _engine.Price(new DeriveMarket(price, _expiries, _options));
     }
 
-    /// <summary>Computes the margins of the accounts that hold options by Derive's portfolio margin.</summary>
-    private static void ComputeDeriveMargins(DeriveMargin derive, OptionBook book, int i, Vec price,
-        in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance)
-    {
-        Span<DeriveExpiry> expiries = stackalloc DeriveExpiry[book.Expiries];
-        for (var e = 0; e < expiries.Length; e++)
-        {
-            expiries[e] = new DeriveExpiry(e * book.Strikes, book.Strikes, book.YearsToExpiry(e), Forward: price);
-        }
-
-        Span<DeriveOption> options = stackalloc DeriveOption[book.Contracts];
-        for (var c = 0; c < options.Length; c++)
-        {
-            options[c] = new DeriveOption(
-                book.Strike[c, i], book.LogMoneyness[c, i], book.StdDev[c, i], book.CallPutSign(c));
-        }
-
-        Span<DeriveAccount> accounts = stackalloc DeriveAccount[positions.Options.Length * positions.AccountsPerKind];
-        for (var a = 0; a < accounts.Length; a++)
-        {
-            var kind = a / positions.AccountsPerKind;
-            var account = derive.AddPerpetuals(new DeriveAccount(kind), positions.Perpetuals[kind], price, price);
-            var collateral = positions.Collateral[a] * price;
-            accounts[a] = derive.AddCollateral(account, collateral, PortfolioHaircut, isRiskCancelling: true);
-        }
-
-        derive.Compute(new DeriveMarket(price, expiries, options), positions.Options, accounts, initial, maintenance);
-    }
-
-    private static (Vec Initial, Vec Maintenance) ComputeGridMargins(Vec worstLoss, Vec perpetuals, Vec shortOptions)
-    {
-        var initial = worstLoss + (0.02 * perpetuals + 0.005 * shortOptions);
-        var maintenance = 0.8 * worstLoss + (0.015 * perpetuals + 0.003 * shortOptions);
-        return (initial, maintenance);
-    }
-
-    private (Vec Initial, Vec Maintenance) ComputeStandardMargins(
-        OptionBook book, int i, Vec price, Vec perpetuals, double[]? options)
-    {
-        var initial = 0.1 * perpetuals;
-        var maintenance = 0.065 * perpetuals;
-        for (var e = 0; options is not null && e < book.Expiries; e++)
-        {
-            var legs = _standard.Compute(book, i, price, options, e, p.MarginModel == MarginModel.Cross);
-            initial += legs.Initial;
-            maintenance += legs.Maintenance;
-        }
-
-        return (initial, maintenance);
-    }
-
-    private static double TotalShortSize(double[] held)
-    {
-        var sold = 0.0;
-        foreach (var size in held)
-        {
-            sold += Math.Max(-size, 0);
-        }
-
-        return sold;
-    }
+    /// <inheritdoc cref="MarginEngine.Compute"/>
+    internal void Compute(in MarginPositions positions, Span<Vec> initial, Span<Vec> maintenance) =>
+        _engine.Compute(new DeriveMarket(_price, _expiries, _options), positions, initial, maintenance);
 }

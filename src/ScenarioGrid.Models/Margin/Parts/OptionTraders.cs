@@ -1,3 +1,6 @@
+using System.Runtime.CompilerServices;
+using ScenarioGrid.Kernel.Options;
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Margin.Parts;
@@ -34,7 +37,10 @@ public sealed record OptionTraderParameters : PartParameters
 /// options         40 % puts, 30 % calls, 15 % put spreads, 15 % covered calls, mostly short-dated, near the money
 /// market makers   take the other side of all option positions
 /// </code>
-/// <para>The mix is assumed, not calibrated. Sizes are initial dollar notionals per account.</para>
+/// <para>
+/// The mix is assumed, not calibrated. Sizes are initial dollar notionals per account. With a file, each of its
+/// accounts is a kind of trader, and none hedges.
+/// </para>
 /// </remarks>
 public sealed class OptionTraders
 {
@@ -43,7 +49,10 @@ public sealed class OptionTraders
 
     private const int CoveredCallWriter = 4;
 
+    private static readonly ConditionalWeakTable<OptionDesk, OptionTraders> Cache = [];
+
     private readonly double[] _sizes;
+    private readonly bool[] _hasPortfolioMargin;
 
     /// <summary>
     /// Creates the traders' positions in the listed options. With isolated margin, a trader's options and perpetuals
@@ -82,7 +91,8 @@ public sealed class OptionTraders
         double[][] shares = [makers, puts, calls, spreads, coveredCalls];
         var totalLongShare = shares.Sum(held => held.Sum(share => Math.Max(share, 0)));
         var optionSize = p.OpenInterest * p.OptionShare / totalLongShare / p.Levels;
-        Options = [.. shares.Select(held => held.Select(share => share * optionSize).ToArray())];
+        Holding[] ToHoldings(double[] held) =>
+            [.. held.Select((share, c) => new Holding(c, share * optionSize)).Where(holding => holding.Size != 0)];
         var perpSize = p.OpenInterest * (1 - p.OptionShare) / p.Levels;
         var callCover = 0.15 * optionSize;
 
@@ -92,21 +102,39 @@ public sealed class OptionTraders
             ? [0, 0, 0, 0, 0, perpSize, -perpSize, 0, callCover]
             : [0, 0, 0, 0, callCover, perpSize, -perpSize];
         Hedger = isIsolated ? Perpetuals.Length - 2 : 0;
-        _sizes = [.. Perpetuals.Select((perpetual, kind) =>
-            Math.Abs(perpetual) + (kind < Options.Length ? Options[kind].Sum(Math.Abs) : 0))];
+        Options = [.. Perpetuals.Select((_, kind) => kind < shares.Length ? ToHoldings(shares[kind]) : [])];
+        _hasPortfolioMargin = [.. Perpetuals.Select((_, kind) => kind < shares.Length)];
+        _sizes =
+            [.. Perpetuals.Zip(Options, (perpetual, held) => Math.Abs(perpetual) + held.Sum(h => Math.Abs(h.Size)))];
     }
 
-    /// <summary>Option positions of each kind of trader that holds options.</summary>
-    public double[][] Options { get; }
+    private OptionTraders(OptionDesk file)
+    {
+        var chain = ListedChain.Get(file);
+        Options = [.. file.Accounts.Select(account => chain.GetHoldings(account.Holdings, factor: chain.Spot))];
+        Perpetuals = [.. file.Accounts.Select(account => account.Holdings.Perpetuals * chain.Spot)];
+        Hedger = -1;
+        _hasPortfolioMargin = [.. file.Accounts.Select(account => account.HasPortfolioMargin)];
+        _sizes = [.. file.Accounts.Select(account => account.Holdings.Notional)];
+    }
+
+    /// <summary>Option positions of each kind of trader.</summary>
+    public Holding[][] Options { get; }
 
     /// <summary>Perpetual position of each kind of trader, excluding the market makers' hedge.</summary>
     public double[] Perpetuals { get; }
 
-    /// <summary>Index of the kind of trader whose accounts hold the market makers' hedge.</summary>
+    /// <summary>Index of the kind of trader whose accounts hold the market makers' hedge, or -1.</summary>
     public int Hedger { get; }
 
     /// <summary>Number of kinds of trader.</summary>
     public int Kinds => Perpetuals.Length;
+
+    /// <summary>Returns the accounts of a file as traders.</summary>
+    public static OptionTraders Get(OptionDesk file) => Cache.GetValue(file, desk => new OptionTraders(desk));
+
+    /// <summary>Returns true if a kind of trader uses the scenarios of a margin model that has any.</summary>
+    public bool HasPortfolioMargin(int kind) => _hasPortfolioMargin[kind];
 
     /// <summary>Returns the kind of trader, below <see cref="Owners"/>, that owns the accounts of a kind.</summary>
     public int GetOwner(int kind) => kind switch
@@ -119,16 +147,13 @@ public sealed class OptionTraders
     /// <summary>Returns the initial notional value of an account.</summary>
     public double Size(int kind) => _sizes[kind];
 
-    /// <summary>
-    /// Returns the position-weighted sum of a per-contract quantity for one kind of trader and a range of expiries.
-    /// </summary>
-    public Vec Sum(int kind, OptionBook book, Lane perContract, int i, int firstExpiry, int endExpiry)
+    /// <summary>Returns the position-weighted sum of a per-contract quantity over some holdings.</summary>
+    public static Vec Sum(ReadOnlySpan<Holding> held, Lane perContract, int i)
     {
         var sum = Vec.Zero;
-        var held = Options[kind];
-        for (var c = firstExpiry * book.Strikes; c < endExpiry * book.Strikes; c++)
+        foreach (var (contract, size) in held)
         {
-            sum += held[c] * perContract[c, i];
+            sum += size * perContract[contract, i];
         }
 
         return sum;

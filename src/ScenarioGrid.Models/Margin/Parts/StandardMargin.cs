@@ -1,4 +1,4 @@
-using ScenarioGrid.Models.Parts.Options;
+using ScenarioGrid.Models.Formulas.Options;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
@@ -34,31 +34,31 @@ internal sealed record StandardMargin(
     double UnpairedMaintenanceScale = 1.1)
 {
     /// <summary>
-    /// Computes the initial and maintenance margin of the positions in one expiry, at the book's marks. If
+    /// Computes the initial and maintenance margin of the positions in one expiry, at the listed marks. If
     /// <paramref name="offsetsSpreads"/> is true, the legs of a spread offset each other.
     /// </summary>
     public (Vec Initial, Vec Maintenance) Compute(
-        OptionBook book, int i, Vec price, double[] held, int expiry, bool offsetsSpreads)
+        ReadOnlySpan<DeriveOption> listed, Vec price, ReadOnlySpan<Holding> held, bool offsetsSpreads)
     {
         Vec initial = 0;
         Vec maintenance = 0;
         Vec value = 0;
         var netCalls = 0.0;
-        for (var c = expiry * book.Strikes; c < (expiry + 1) * book.Strikes; c++)
+        foreach (var (contract, size) in held)
         {
-            var (shortInitial, shortMaintenance) =
-                ComputeShortMargin(book.Mark[c, i], book.Strike[c, i], price, book.CallPutSign(c));
-            var longValue = Math.Max(held[c], 0) * book.Mark[c, i];
-            var shortSize = Math.Max(-held[c], 0);
+            ref readonly var option = ref listed[contract];
+            var (shortInitial, shortMaintenance) = ComputeShortMargin(option.Mark, option.Strike, price, option.Sign);
+            var longValue = Math.Max(size, 0) * option.Mark;
+            var shortSize = Math.Max(-size, 0);
             initial += longValue + shortSize * shortInitial;
             maintenance += longValue + shortSize * shortMaintenance;
-            value += held[c] * book.Mark[c, i];
-            netCalls += book.CallPutSign(c) > 0 ? held[c] : 0;
+            value += size * option.Mark;
+            netCalls += option.Sign > 0 ? size : 0;
         }
 
         if (offsetsSpreads)
         {
-            var maxLoss = value + MaxPayoutOwed(book, i, held, expiry);
+            var maxLoss = value + MaxPayoutOwed(listed, held);
             initial = Vec.Min(initial, maxLoss + UnpairedInitialScale * Math.Max(-netCalls, 0) * price);
             maintenance = Vec.Min(maintenance, maxLoss + UnpairedMaintenanceScale * Math.Max(-netCalls, 0) * price);
         }
@@ -78,21 +78,16 @@ internal sealed record StandardMargin(
     /// Returns the largest payout that the options of an expiry can owe, evaluated at a price of 0 and at every strike.
     /// A negative result means that they always pay the holder.
     /// </summary>
-    private static Vec MaxPayoutOwed(OptionBook book, int i, double[] held, int expiry)
+    private static Vec MaxPayoutOwed(ReadOnlySpan<DeriveOption> listed, ReadOnlySpan<Holding> held)
     {
-        var start = expiry * book.Strikes;
-        var end = (expiry + 1) * book.Strikes;
         Vec maxOwed = double.NegativeInfinity;
-        for (var contract = start - 1; contract < end; contract++)
+        for (var h = -1; h < held.Length; h++)
         {
-            var price = contract < start ? Vec.Zero : book.Strike[contract, i];
+            var price = h < 0 ? Vec.Zero : listed[held[h].Contract].Strike;
             var owed = Vec.Zero;
-            for (var c = start; c < end; c++)
+            foreach (var (contract, size) in held)
             {
-                if (held[c] != 0)
-                {
-                    owed -= held[c] * Vec.Max(book.CallPutSign(c) * (price - book.Strike[c, i]), 0);
-                }
+                owed -= size * Vec.Max(listed[contract].Sign * (price - listed[contract].Strike), 0);
             }
 
             maxOwed = Vec.Max(maxOwed, owed);

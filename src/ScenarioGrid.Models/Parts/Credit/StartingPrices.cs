@@ -26,17 +26,16 @@ internal static class StartingPrices
     /// <param name="oraclePrice">The starting price of the oracle.</param>
     /// <param name="marketPrice">The starting price of the market, or 0 if none is connected.</param>
     /// <param name="book">The positions, or null. A book with several markets follows only the oracle's return.</param>
-    public static IEnumerable<string> Check(double oraclePrice, double marketPrice, MarginBook? book)
-    {
-        if (book?.Markets is not [var only])
-        {
-            return [];
-        }
+    public static IEnumerable<string> Check(double oraclePrice, double marketPrice, MarginBook? book) =>
+        book?.Markets is [var only] ? Check(oraclePrice, marketPrice, only.MarkPrice) : [];
 
-        var errors = Check("the oracle", oraclePrice, "the token", only.MarkPrice, OracleTolerance);
+    /// <summary>Returns an error if the oracle or any market does not start at the price of a book.</summary>
+    public static IEnumerable<string> Check(double oraclePrice, double marketPrice, double bookPrice)
+    {
+        var errors = Check("the oracle", oraclePrice, "the token", bookPrice, OracleTolerance);
         const string Market = "the market in which positions are closed";
         return marketPrice > 0
-            ? errors.Concat(Check(Market, marketPrice, "the token", only.MarkPrice, MarketTolerance))
+            ? errors.Concat(Check(Market, marketPrice, "the token", bookPrice, MarketTolerance))
             : errors;
     }
 

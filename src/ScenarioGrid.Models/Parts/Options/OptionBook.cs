@@ -49,40 +49,58 @@ public sealed record OptionBookParameters : PartParameters, IConstrainedParamete
 /// The final mark is the payoff at expiry, or the buy-back price at a roll. The interest rate is zero, so the forward
 /// equals the spot price.
 /// </para>
+/// <para>
+/// The contracts of a file start at their own quotes and forwards, as in <see cref="DeskPositions"/>. They are held
+/// until they expire, and are not relisted.
+/// </para>
 /// </remarks>
-public sealed class OptionBook(OptionBookParameters p) : Part
+/// <param name="p">Parameters.</param>
+/// <param name="chain">The contracts of a file, which replace the generated ones, or null.</param>
+public sealed class OptionBook(OptionBookParameters p, ListedChain? chain = null) : Part
 {
     private const double SecondsPerMonth = 30 * 86_400;
 
-    private readonly double[] _yearsToExpiry = new double[(int)p.Expiries];
-    private readonly bool[] _endsInThisTick = new bool[(int)p.Expiries];
+    private readonly double[] _yearsToExpiry = new double[CountExpiries(p, chain)];
+    private readonly bool[] _endsInThisTick = new bool[CountExpiries(p, chain)];
 
-    private readonly double[] _callPutSigns =
-        [.. Enumerable.Range(0, p.Contracts).Select(contract => contract % p.Strikes * 2 < p.Strikes ? -1.0 : 1.0)];
+    /// <summary>Ratio of each expiry's forward to the spot price.</summary>
+    private readonly double[] _bases = [.. Enumerable.Repeat(1.0, CountExpiries(p, chain))];
+
+    /// <summary>Index of the first contract of each expiry, followed by the number of contracts.</summary>
+    private readonly int[] _firsts = chain is null
+        ? [.. Enumerable.Range(0, (int)p.Expiries + 1).Select(expiry => expiry * (int)p.Strikes)]
+        : [.. chain.Expiries.Select(expiry => expiry.First), chain.Contracts.Count];
+
+    private readonly double[] _callPutSigns = chain is null
+        ? [.. Enumerable.Range(0, p.Contracts).Select(contract => contract % p.Strikes * 2 < p.Strikes ? -1.0 : 1.0)]
+        : [.. chain.Contracts.Select(option => option.CallPutSign)];
 
     /// <summary>Implied volatility.</summary>
     public Smile Smile { get; } = new();
 
     /// <summary>Strike of each contract, grouped by expiry.</summary>
-    public Lane<UsdPerToken> Strike { get; } = Lane.State<UsdPerToken>(1, p.Contracts);
+    public Lane<UsdPerToken> Strike { get; } = Lane.State<UsdPerToken>(1, CountContracts(p, chain));
 
     /// <summary>ln(price / strike) at the last mark.</summary>
-    public Lane<Number> LogMoneyness { get; } = Lane.State<Number>(0, p.Contracts);
+    public Lane<Number> LogMoneyness { get; } = Lane.State<Number>(0, CountContracts(p, chain));
 
     /// <summary>Standard deviation of the log price at expiry, from the smile at the last mark.</summary>
-    public Lane<Number> StdDev { get; } = Lane.State<Number>(1, p.Contracts);
+    public Lane<Number> StdDev { get; } = Lane.State<Number>(1, CountContracts(p, chain));
 
     /// <summary>Value of each contract.</summary>
-    public Lane<UsdPerToken> Mark { get; } = Lane.State<UsdPerToken>(0, p.Contracts);
+    public Lane<UsdPerToken> Mark { get; } = Lane.State<UsdPerToken>(0, CountContracts(p, chain));
 
     /// <summary>Delta of each contract.</summary>
-    public Lane<Number> Delta { get; } = Lane.State<Number>(0, p.Contracts);
+    public Lane<Number> Delta { get; } = Lane.State<Number>(0, CountContracts(p, chain));
 
-    public int Contracts { get; } = p.Contracts;
+    /// <summary>Quoted volatility of each contract of a file, divided by that of the surface at the start.</summary>
+    public Lane<Number> QuoteRatio { get; } = Lane.State<Number>(1, chain?.Contracts.Count ?? 1);
 
-    public int Expiries { get; } = (int)p.Expiries;
+    public int Contracts => _firsts[^1];
 
-    /// <summary>Number of contracts per expiry.</summary>
+    public int Expiries => _bases.Length;
+
+    /// <summary>Number of generated contracts per expiry.</summary>
     public int Strikes { get; } = (int)p.Strikes;
 
     /// <summary>The limit that keeps the error in the time for which options are held below 5 %.</summary>
@@ -92,7 +110,13 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>Returns 1 for a call and -1 for a put.</summary>
     public double CallPutSign(int contract) => _callPutSigns[contract];
 
-    /// <summary>Returns the index of a contract's expiry.</summary>
+    /// <summary>Returns the index of an expiry's first contract, or the number of contracts after the last.</summary>
+    public int First(int expiry) => _firsts[expiry];
+
+    /// <summary>Returns the ratio of an expiry's forward to the spot price.</summary>
+    public double GetBasis(int expiry) => _bases[expiry];
+
+    /// <summary>Returns the index of a generated contract's expiry.</summary>
     public int ExpiryOf(int contract) => contract / Strikes;
 
     /// <summary>
@@ -100,7 +124,7 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// </summary>
     public double StrikeOffset(int contract) => contract % Strikes - (Strikes - 1) / 2.0;
 
-    /// <summary>Returns the time to an expiry in years, measured at the end of the tick.</summary>
+    /// <summary>Returns the time to an expiry in years at the end of the tick, or 0 once it has passed.</summary>
     public double YearsToExpiry(int expiry) => _yearsToExpiry[expiry];
 
     /// <summary>Returns true if the contracts of an expiry expire or roll in this tick.</summary>
@@ -109,6 +133,12 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>Updates the time to each expiry, which is the same on all paths.</summary>
     public void Begin(in Tick tick)
     {
+        if (chain is not null)
+        {
+            Age(chain, tick.Start, tick.End, tick.NextSeconds);
+            return;
+        }
+
         for (var e = 0; e < Expiries; e++)
         {
             var holdingPeriod = TenorSeconds(e) - p.RollTime;
@@ -121,6 +151,13 @@ public sealed class OptionBook(OptionBookParameters p) : Part
     /// <summary>Lists and values all contracts at the start of a run.</summary>
     public void Open(in Tick tick, int i, Vec price)
     {
+        if (chain is not null)
+        {
+            Open(chain, tick, i);
+            ValueAll(i, price);
+            return;
+        }
+
         for (var e = 0; e < Expiries; e++)
         {
             _yearsToExpiry[e] = GetYearsHeld(TenorSeconds(e), tick.Seconds);
@@ -129,10 +166,10 @@ public sealed class OptionBook(OptionBookParameters p) : Part
         }
     }
 
-    /// <summary>Lists an expiry around the price.</summary>
+    /// <summary>Lists an expiry around the price, unless the contracts are those of a file.</summary>
     public void List(int i, int expiry, Vec price)
     {
-        for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
+        for (var c = First(expiry); chain is null && c < First(expiry + 1); c++)
         {
             var logDistance = StrikeOffset(c) * p.StrikeSpacing * Math.Sqrt(TenorSeconds(expiry) / SecondsPerMonth);
             Strike[c, i] = price * LaneMath.Exp(logDistance);
@@ -160,39 +197,87 @@ public sealed class OptionBook(OptionBookParameters p) : Part
             return;
         }
 
-        for (var c = expiry * Strikes; c < (expiry + 1) * Strikes; c++)
+        for (var c = First(expiry); c < First(expiry + 1); c++)
         {
             Mark[c, i] = Vec.Max(CallPutSign(c) * (price - Strike[c, i]), 0);
         }
     }
 
-    /// <summary>
-    /// Returns the value of a contract at another price, given the log move from the last mark and a positive standard
-    /// deviation to expiry.
-    /// </summary>
-    public Vec ValueAt(int contract, int i, Vec price, double logMove, Vec stdDev) => Black76.PriceForSum(
-        price, Strike[contract, i], LogMoneyness[contract, i] + logMove, stdDev, CallPutSign(contract));
+    private static int CountExpiries(OptionBookParameters p, ListedChain? chain) =>
+        chain?.Expiries.Count ?? (int)p.Expiries;
+
+    private static int CountContracts(OptionBookParameters p, ListedChain? chain) =>
+        chain?.Contracts.Count ?? p.Contracts;
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Value(int i, int expiry, Vec price, double years)
     {
-        // The processor overlaps the contracts of a short loop, so several passes are faster than one.
-        var first = expiry * Strikes;
-        for (var c = first; c < first + Strikes; c++)
+        var first = First(expiry);
+        var end = First(expiry + 1);
+        if (years == 0)
         {
-            LogMoneyness[c, i] = LaneMath.Log(price / Strike[c, i]);
+            for (var c = first; c < end; c++)
+            {
+                Mark[c, i] = 0;
+                Delta[c, i] = 0;
+            }
+
+            return;
+        }
+
+        // The processor overlaps the contracts of a short loop, so several passes are faster than one.
+        var forward = price * _bases[expiry];
+        for (var c = first; c < end; c++)
+        {
+            LogMoneyness[c, i] = LaneMath.Log(forward / Strike[c, i]);
         }
 
         var slice = Smile.At(i, years);
-        for (var c = first; c < first + Strikes; c++)
+        for (var c = first; c < end; c++)
         {
             StdDev[c, i] = Vec.Sqrt(slice.Variance(-LogMoneyness[c, i]));
         }
 
-        for (var c = first; c < first + Strikes; c++)
+        for (var c = first; chain is not null && c < end; c++)
+        {
+            StdDev[c, i] *= QuoteRatio[c, i];
+        }
+
+        for (var c = first; c < end; c++)
         {
             Mark[c, i] = Black76.Price(
-                price, Strike[c, i], LogMoneyness[c, i], StdDev[c, i], CallPutSign(c), out Delta[c, i]);
+                forward, Strike[c, i], LogMoneyness[c, i], StdDev[c, i], CallPutSign(c), out var forwardDelta);
+            Delta[c, i] = forwardDelta * _bases[expiry];
+        }
+    }
+
+    /// <summary>Lists the contracts of a file, so that each starts at its own quote.</summary>
+    private void Open(ListedChain listed, in Tick tick, int i)
+    {
+        Age(listed, start: 0, end: 0, tick.Seconds);
+        for (var e = 0; e < Expiries; e++)
+        {
+            var slice = Smile.At(i, _yearsToExpiry[e]);
+            for (var c = First(e); c < First(e + 1); c++)
+            {
+                var option = listed.Contracts[c];
+                var variance = slice.Variance(LaneMath.Log(option.Strike / listed.Expiries[e].Forward));
+                QuoteRatio[c, i] = option.Volatility / Vec.Sqrt(variance / _yearsToExpiry[e]);
+                Strike[c, i] = option.Strike;
+            }
+        }
+    }
+
+    /// <summary>Sets the times to expiry and the forwards of a file's contracts for a tick.</summary>
+    private void Age(ListedChain listed, double start, double end, double nextTick)
+    {
+        for (var e = 0; e < Expiries; e++)
+        {
+            var expiry = listed.Expiries[e];
+            var seconds = expiry.Years * Tick.SecondsPerYear;
+            _endsInThisTick[e] = seconds > start && seconds <= end;
+            _yearsToExpiry[e] = seconds > end ? GetYearsHeld(seconds - end, nextTick) : 0;
+            _bases[e] = LaneMath.Pow(expiry.Forward / listed.Spot, Math.Max(1 - end / seconds, 0));
         }
     }
 

@@ -97,7 +97,8 @@ internal sealed class InputsSection(ReportData data)
             DescribeOrigin(name, parameter),
         ];
 
-        var table = TextTable.FromValues(["Parameter", "Value", "Origin"], kind.Parameters.Zip(values, CreateRow));
+        var rows = kind.Parameters.Zip(values, CreateRow).Where((_, index) => !kind.Parameters[index].IsHidden);
+        var table = TextTable.FromValues(["Parameter", "Value", "Origin"], rows);
         TextNote[] notes = [new("model", XmlDocs.Summary(kind.Type)), .. slots];
         return new TextBlock($"input-{name}", $"{name} ({kind.Name})", [table], notes);
     }

@@ -50,7 +50,7 @@ public class DeriveMarginTests
             DeriveOption[] options = [.. held.Select(o => Option(2010, years, o.Strike, o.Volatility, o.Sign))];
             var market = new DeriveMarket(2000, new[] { new DeriveExpiry(0, 4, years, 2010, rate) }, options);
 
-            var (initial, maintenance) = Compute(margin, market, [.. held.Select(o => o.Amount)], new(0));
+            var (initial, maintenance) = Compute(margin, market, [.. held.Select(o => o.Amount)], default);
 
             var expected = reference.Compute(2000, 2010, days * 86_400, rate, held);
             // The margin on naked shorts is 0.5 % of the spot price of 2000, which is 10 per option.
@@ -71,7 +71,7 @@ public class DeriveMarginTests
             Option(forward: 1000, years: 0.5, strike: 1000, volatility: 0.6, sign: 1), Option(
                 forward: 1000, years: 0.5, strike: 1000, volatility: 0.6, sign: -1),
         ];
-        var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1, -1, 1], new(0));
+        var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1, -1, 1], default);
         // Each forward of 1000 moves by 4.5 %, and its loss of 45 has the weight 0.5 + 2 * years.
         Assert.Equal(45 * (0.5 + 2 * 0.25) + 45 * (0.5 + 2 * 0.5), initial, 1e-9);
     }
@@ -83,7 +83,7 @@ public class DeriveMarginTests
         DeriveExpiry[] expiries = [new(0, 2, Years, 1000)];
         DeriveOption[] options = [Option(forward: 1000, Years, strike: 1000, volatility: 0.6, sign: 1), Option(
             forward: 1000, Years, strike: 1000, volatility: 0.6, sign: -1)];
-        var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1], new(0));
+        var (initial, _) = Compute(new(new()), new(1000, expiries, options), [1, -1], default);
         // Half of the forward is settled, so only half of the largest move of 18 % applies.
         Assert.Equal(0.5 * 180, initial, 1e-9);
     }
@@ -93,7 +93,12 @@ public class DeriveMarginTests
     {
         var initial = new Vec[1];
         var maintenance = new Vec[1];
-        margin.Compute(market, [held], [account], initial, maintenance);
+        var options = market.Options.ToArray();
+        var holdings = market.Expiries.ToArray().SelectMany(expiry => Enumerable
+            .Range(expiry.FirstOption, expiry.OptionCount).OrderBy(contract => options[contract].Strike[0])
+            .Select(contract => new Holding(contract, held[contract])));
+        margin.Price(market);
+        margin.Compute(market, [.. holdings], [account], initial, maintenance);
         return (initial[0][0], maintenance[0][0]);
     }
 
@@ -107,7 +112,7 @@ public class DeriveMarginTests
         var spotConfidence = Number(portfolio, "spotConf");
         var stablePrice = Number(portfolio, "stable");
 
-        var account = margin.AddPerpetuals(new(0), Number(portfolio, "perps"), Number(portfolio, "perpPrice"), spot,
+        var account = margin.AddPerpetuals(default, Number(portfolio, "perps"), Number(portfolio, "perpPrice"), spot,
             Math.Min(spotConfidence, Number(portfolio, "perpConf")));
         foreach (var asset in portfolio.GetProperty("collateral").EnumerateArray())
         {

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Options;
 
@@ -75,14 +76,6 @@ public class OptionMarginTests
     }
 
     [Fact]
-    public void The_margin_for_a_book_split_across_accounts_applies_only_to_market_makers()
-    {
-        var (one, _) = ComputeMargins(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _);
-        var (split, _) = ComputeMargins(MarginModel.Derive, [[-1, 0], [-1, 0]], [0, 0], out _, split: 2);
-        Assert.Equal((2 * one[0], one[1]), (split[0], split[1]));
-    }
-
-    [Fact]
     public void Liquidators_do_not_act_when_the_reward_is_below_their_cost()
     {
         var margin = new OptionMargin(new());
@@ -116,7 +109,7 @@ public class OptionMarginTests
     }
 
     private static (double[] Initial, double[] Maintenance) ComputeMargins(
-        MarginModel model, double[][] options, double[] perpetuals, out double callMark, double split = 1)
+        MarginModel model, double[][] options, double[] perpetuals, out double callMark)
     {
         var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2) });
         var smile = book.Smile;
@@ -124,14 +117,21 @@ public class OptionMarginTests
             .Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
         book.Open(harness.Tick, i: 0, price: 1000);
         callMark = book.Mark[1, 0][0];
-        var margin = new OptionMargin(new() { MarginModel = model });
-        margin.CreateHarness().Set(margin.SplitMarginMultiple, split);
-        margin.Begin(book);
-        Vec[] held = [.. perpetuals.Select(t => (Vec)t)];
-        var initial = new Vec[held.Length];
-        var maintenance = new Vec[held.Length];
-        margin.ComputeMargins(book, 0, 1000, new MarginPositions(options, held, new Vec[held.Length]), initial,
-            maintenance);
+
+        // The reference values have the add-on of Derive's test cases.
+        var margin = new OptionMargin(new() { MarginModel = model, PerpetualAddOn = new(0.015) });
+        margin.Price(book, 0, 1000);
+        var initial = new Vec[perpetuals.Length];
+        var maintenance = new Vec[perpetuals.Length];
+        for (var kind = 0; kind < perpetuals.Length; kind++)
+        {
+            var sizes = options.ElementAtOrDefault(kind) ?? [];
+            Holding[] held = [.. sizes.Select((size, contract) => new Holding(contract, size))];
+            var positions =
+                new MarginPositions(held, perpetuals[kind], new Vec[1], hasPortfolioMargin: held.Length > 0);
+            margin.Compute(positions, initial.AsSpan(kind), maintenance.AsSpan(kind));
+        }
+
         return ([.. initial.Select(v => v[0])], [.. maintenance.Select(v => v[0])]);
     }
 }

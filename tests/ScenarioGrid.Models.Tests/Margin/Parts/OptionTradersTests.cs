@@ -12,14 +12,12 @@ public class OptionTradersTests
     {
         var p = new OptionTraderParameters();
         var traders = new OptionTraders(new(), p, isIsolated);
-        var contracts = traders.Options[0].Length;
-        Assert.Equal(40, contracts);
-        for (var c = 0; c < contracts; c++)
-        {
-            Assert.Equal(0, traders.Options.Sum(held => held[c]), 1e-6);
-        }
+        var holdings = traders.Options.SelectMany(held => held).ToList();
+        var contracts = holdings.GroupBy(holding => holding.Contract).ToList();
+        Assert.Equal(40, contracts.Count);
+        Assert.All(contracts, contract => Assert.Equal(0, contract.Sum(holding => holding.Size), 1e-6));
 
-        var options = traders.Options.Sum(held => held.Where(x => x > 0).Sum());
+        var options = holdings.Sum(holding => Math.Max(holding.Size, 0));
         Assert.Equal(p.OpenInterest * p.OptionShare, options * p.Levels, 1);
 
         // Kind 5 is the long perpetual traders.

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Margin.Parts;
-using ScenarioGrid.Models.Parts.Options;
 
 namespace ScenarioGrid.Models.Tests.Margin.Parts;
 
@@ -56,28 +55,18 @@ public class StandardMarginTests
     private static (double Initial, double Maintenance) ComputeCash(
         bool offsetsSpreads, params (double Sign, double Strike, double Volatility, double Amount)[] held)
     {
-        var book = new OptionBook(new() { Expiries = new(1), Strikes = new(4) });
-        book.CreateHarness();
-        var amounts = new double[4];
-        var value = 0.0;
         var sqrtYears = Math.Sqrt(Seconds / Tick.SecondsPerYear);
-        for (var c = 0; c < 4; c++)
+        DeriveOption List((double Sign, double Strike, double Volatility, double Amount) position)
         {
-            book.Strike[c, 0] = Price;
+            var (sign, strike, volatility, _) = position;
+            var mark = Black76.Price(Forward, strike, Math.Log(Forward / strike), volatility * sqrtYears, sign, out _);
+            return new DeriveOption(strike, LogMoneyness: 0, StdDev: 0, sign, mark);
         }
 
-        for (var k = 0; k < held.Length; k++)
-        {
-            var (sign, strike, volatility, amount) = held[k];
-            var c = sign > 0 ? 2 + k : k;
-            book.Strike[c, 0] = strike;
-            book.Mark[c, 0] =
-                Black76.Price(Forward, strike, Math.Log(Forward / strike), volatility * sqrtYears, sign, out _);
-            value += amount * book.Mark[c, 0][0];
-            amounts[c] = amount;
-        }
-
-        var (initial, maintenance) = Rules.Compute(book, 0, Price, amounts, 0, offsetsSpreads);
+        var listed = Array.ConvertAll(held, List);
+        var value = held.Zip(listed, (position, option) => position.Amount * option.Mark[0]).Sum();
+        Holding[] holdings = [.. held.Select((position, contract) => new Holding(contract, position.Amount))];
+        var (initial, maintenance) = Rules.Compute(listed, Price, holdings, offsetsSpreads);
         return (initial[0] - value, maintenance[0] - value);
     }
 }

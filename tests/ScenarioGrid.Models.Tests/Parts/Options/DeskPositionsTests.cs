@@ -86,7 +86,7 @@ public class DeskPositionsTests
     {
         var vault = new OptionVault(new()
         {
-            Positions = new(Equity, holdings), Capital = new(Equity), MaintenanceMargin = new(0),
+            Positions = new([new(Equity, holdings)]), Capital = new(Equity), MaintenanceMargin = new(0),
         });
         var smile = vault.Book.Smile;
         var harness = new Harness(vault, seconds: seconds).Set(vault.OraclePrice, Spot);

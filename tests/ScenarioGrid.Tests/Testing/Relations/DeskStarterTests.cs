@@ -36,7 +36,7 @@ public sealed class DeskStarterTests : IDisposable
         var positions = Path.Combine(Cases, "desk.csv");
         var quotes = Path.Combine(Cases, "quotes.csv");
         var book = DeskReader.Read(positions, quotes, hasOneUnderlying: true, new DiagnosticBag())!;
-        var text = DeskStarter.Create(book, DeskValuation.ComputeValue, positions, quotes);
+        var text = DeskStarter.Create(new DeskFiles(book, positions, quotes), DeskValuation.ComputeValue);
         var scenario = text[..text.IndexOf("current:", StringComparison.Ordinal)];
         var limits = text[text.IndexOf("limits:", StringComparison.Ordinal)..];
         var path = Path.Combine(_folder.FullName, "campaign.yaml");

@@ -121,7 +121,7 @@ public sealed class PoolTicksFormatTests : IDisposable
             (IDataFormat Format, string Type)[] formats =
             [
                 (new PoolTicksFormat(), "pool-ticks 1"), (new MarketDepthFormat(), "market-depth 1"),
-                (new FittedSurfaceFormat(), "fitted-surface 1"), (new OptionDeskFormat(), "option-desk 1"),
+                (new FittedSurfaceFormat(), "fitted-surface 1"), (new OptionDeskFormat(), "option-desk 2"),
             ];
             foreach (var (format, type) in formats)
             {

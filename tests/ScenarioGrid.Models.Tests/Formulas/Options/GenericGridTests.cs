@@ -1,10 +1,8 @@
 using ScenarioGrid.Models.Formulas.Options;
-using ScenarioGrid.Models.Margin.Parts;
-using ScenarioGrid.Models.Parts.Options;
 
-namespace ScenarioGrid.Models.Tests.Margin.Parts;
+namespace ScenarioGrid.Models.Tests.Formulas.Options;
 
-public class MarginGridTests
+public class GenericGridTests
 {
     private const double Call = 1;
     private const double Put = -1;
@@ -19,7 +17,7 @@ public class MarginGridTests
     /// </summary>
     [Fact]
     public void Extreme_moves_set_the_margin_of_a_short_call_portfolio() => Assert.Equal(2488.9399127545,
-        Margin(MarginGrid.Create35(range: 0.16), ShortCalls, days: 14, price: 2000), 1e-6);
+        Margin(DeriveMarginRules.CreateGrid35(range: 0.16), ShortCalls, days: 14, price: 2000), 1e-6);
 
     /// <summary>
     /// The grid of the exchange Aevo moves the price by 10 and 20 %, and the volatility up by 50 and down by 25 points.
@@ -27,15 +25,22 @@ public class MarginGridTests
     [Fact]
     public void A_grid_supports_absolute_volatility_shifts()
     {
-        StressPoint[] up = [.. new[] { -0.2, -0.1, 0, 0.1, 0.2 }.Select(move => new StressPoint(move, Volatility: 1))];
-        var grid = new MarginGrid(up, new VolatilityMove(Up: 0, Down: 0, Added: 0.5));
+        double[] moves = [-0.2, -0.1, 0, 0.1, 0.2];
+        var grid = DeriveMarginRules.CreateGrid16(range: 0.2) with
+        {
+            Scenarios = [.. moves.Select(move => new DeriveScenario(move, DeriveVolatilityShock.Up))],
+            VolatilityAdded = 0.5,
+        };
         Assert.Equal(2126.4501622119, Margin(grid, ShortCalls, days: 14, price: 2000), 1e-6);
     }
 
     /// <summary>CME's SPAN margin with a range of 15 %. Its extreme moves have a weight of one third.</summary>
     [Fact]
     public void The_SPAN_margin_is_set_by_the_edge_of_its_price_range() =>
-        Assert.Equal(1087.64750496, Margin(MarginGrid.Create16(range: 0.15), ShortCalls, days: 14, price: 2000), 1e-6);
+        Assert.Equal(
+            1087.64750496,
+            Margin(DeriveMarginRules.CreateGrid16(range: 0.15), ShortCalls, days: 14, price: 2000),
+            1e-6);
 
     /// <summary>
     /// Deribit's grids of 10 %, 12.5 % and 16 % without extreme moves, on a 30-day straddle at a volatility of 70 %.
@@ -50,8 +55,8 @@ public class MarginGridTests
         (double, double, double, double)[] straddle = [(Call, 100, 0.7, -1), (Put, 100, 0.7, -1)];
 
         // The regular scenarios are 9 price moves times 3 volatility moves.
-        var regular = MarginGrid.Create35(range).Points.Take(27).ToArray();
-        var grid = new MarginGrid(regular, new VolatilityMove(Up: 0.5, Down: 0.25, MinVolatility: 0.5));
+        var grid = DeriveMarginRules.CreateGrid35(range);
+        grid = grid with { Scenarios = [.. grid.Scenarios.Take(27)] };
         Assert.Equal(percent, Margin(grid, straddle, days: 30, price: 100, isHedged: true), 0.1);
     }
 
@@ -79,32 +84,27 @@ public class MarginGridTests
     /// <summary>Positions as call or put sign, strike, volatility and amount.</summary>
     private static (double, double, double, double)[] ShortCalls => [(Call, 2200, 0.7, -10), (Put, 1800, 0.75, 5)];
 
-    private static double Margin(MarginGrid grid, (double Sign, double Strike, double Volatility, double Amount)[] held,
-        double days, double price, bool isHedged = false)
+    /// <summary>Returns the worst loss, with two perpetuals or with a hedge of the delta.</summary>
+    private static double Margin(
+        DeriveMarginRules grid, (double Sign, double Strike, double Volatility, double Amount)[] held, double days,
+        double price, bool isHedged = false)
     {
-        var book = new OptionBook(new() { Expiries = new(1), Strikes = new(2), Tenor = new(days * 86_400) });
-        var smile = book.Smile;
-        var harness = book.CreateHarness().Set(smile.CurrentVariance, 1).Set(smile.LongRunVariance, 1)
-            .Set(smile.ReversionSpeed, 1).Set(smile.Fading, 1);
-        book.Open(harness.Tick, 0, price);
-        var amounts = new double[2];
+        var years = days / 365;
+        DeriveOption[] options = [.. held.Select(option => new DeriveOption(
+            option.Strike, Math.Log(price / option.Strike), option.Volatility * Math.Sqrt(years), option.Sign))];
         Vec tokens = isHedged ? 0 : 2;
-        foreach (var (sign, strike, volatility, amount) in held)
+        foreach (var (option, position) in options.Zip(held))
         {
-            var c = sign > 0 ? 1 : 0;
-            book.Strike[c, 0] = strike;
-            book.LogMoneyness[c, 0] = Math.Log(price / strike);
-            book.StdDev[c, 0] = volatility * Math.Sqrt(days / 365);
-            book.Mark[c, 0] = book.ValueAt(c, 0, price, 0, book.StdDev[c, 0]);
-            amounts[c] = amount;
-            var step = price * 1e-5;
-            var slope = (book.ValueAt(c, 0, price + step, 1e-5, book.StdDev[c, 0]) - book.Mark[c, 0]) / step;
-            tokens -= isHedged ? amount * slope : 0;
+            Black76.Price(price, option.Strike, option.LogMoneyness, option.StdDev, option.Sign, out var delta);
+            tokens -= isHedged ? position.Amount * delta : 0;
         }
 
-        grid.Begin(book);
+        var margin = new DeriveMargin(grid with { NakedShorts = default });
+        var market = new DeriveMarket(price, new[] { new DeriveExpiry(0, options.Length, years, price) }, options);
         var worst = new Vec[1];
-        grid.ComputeWorstLosses(book, 0, price, [amounts], [tokens], worst);
+        margin.Price(market);
+        Holding[] holdings = [.. held.Select((position, contract) => new Holding(contract, position.Amount))];
+        margin.Compute(market, holdings, [new DeriveAccount(tokens * price, 0, 0)], worst, new Vec[1]);
         return worst[0][0];
     }
 }

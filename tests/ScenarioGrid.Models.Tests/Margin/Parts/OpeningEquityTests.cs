@@ -1,0 +1,37 @@
+using ScenarioGrid.Models.Margin.Parts;
+
+namespace ScenarioGrid.Models.Tests.Margin.Parts;
+
+/// <summary>Accounts with positions of 1,000 USD, and an initial margin of 100 USD today.</summary>
+public class OpeningEquityTests
+{
+    [Theory]
+    [InlineData(300, 50, 150)] // It keeps three times its margin.
+    [InlineData(300, 200, 300)] // It already meets the higher margin.
+    [InlineData(120, 200, 200)] // It adds what it lacks.
+    [InlineData(80, 200, 160)] // It stays a fifth below its margin.
+    [InlineData(-10, 200, -10)] // A bankrupt account adds nothing.
+    public void An_adapting_trader_uses_a_lower_margin_and_meets_a_higher_one(
+        double equity, double margin, double expected)
+    {
+        OpeningEquity.Account[] accounts = [new(equity, 1000, IsLong: true, MarginToday: 100, margin)];
+
+        Assert.Equal([expected], OpeningEquity.Compute(accounts, new() { TradersAdapt = true }));
+        Assert.Equal([equity], OpeningEquity.Compute(accounts, new()));
+    }
+
+    [Theory]
+    [InlineData(0, 100)]
+    [InlineData(0.2, 200)]
+    [InlineData(0.5, 300)]
+    public void Only_the_largest_account_of_each_side_withdraws(double withdrawalMargin, double kept)
+    {
+        OpeningEquity.Account[] accounts =
+            [new(300, 500, true, 50, 50), new(300, 1000, true, 100, 100), new(300, 1000, false, 100, 100)];
+
+        var equities = OpeningEquity.Compute(
+            accounts, new() { WithdrawingAccounts = new(1), WithdrawalMargin = new(withdrawalMargin) });
+
+        Assert.Equal([300, kept, kept], equities);
+    }
+}
