@@ -6,8 +6,8 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>The shock that nearly stops a market's random moves from <see cref="Campaign.CalmFrom"/> on.</summary>
 internal sealed class CalmPeriod : Shock
 {
-    /// <summary>The stress input that scales a market's diffusion and the rate of its jumps.</summary>
-    public const string VolatilityInput = "volatilityMultiple";
+    /// <summary>The stress input that scales a market's diffusion and jumps, but not implied volatility.</summary>
+    public const string CalmInput = "calmMultiple";
 
     /// <summary>The stress input that adds random swings to a price.</summary>
     public const string WhipsawInput = "whipsaw";
@@ -25,7 +25,7 @@ internal sealed class CalmPeriod : Shock
 
         var timing = new EffectiveStress(start, Severity: 1, Scale: 1, Jitters: []);
         var calm = campaign.Instances.Where(IsRandomMarket)
-            .Select(market => new ShockSchedule.Entry(new CalmPeriod(), market.Name, VolatilityInput, timing, []));
+            .Select(market => new ShockSchedule.Entry(new CalmPeriod(), market.Name, CalmInput, timing, []));
         var scheduled = shocks.Select(shock => shock with
         {
             End = shock.StressInput == WhipsawInput ? start : shock.End,
@@ -39,7 +39,7 @@ internal sealed class CalmPeriod : Shock
 
     /// <summary>Returns true for a market, unless it replays recorded prices from their first bar.</summary>
     private static bool IsRandomMarket(InstanceSpec spec) =>
-        spec.Kind.Family == Family.Markets && spec.Kind.Ports.Any(port => port.Name == VolatilityInput)
+        spec.Kind.Family == Family.Markets && spec.Kind.Ports.Any(port => port.Name == CalmInput)
         && !IsFixedReplay(spec);
 
     private static bool IsFixedReplay(InstanceSpec spec) => spec.Kind.Replay is { } replay

@@ -5,8 +5,8 @@ using ScenarioGrid.Models.Parts.Trading;
 namespace ScenarioGrid.Models.Oracles;
 
 /// <summary>
-/// The implied volatility surface that option market makers quote. It follows the market's variance, rises when the
-/// price falls, and is published at a fixed interval.
+/// The implied volatility surface that option market makers quote. It starts from quotes or follows the market's
+/// variance, responds to falls of the price and to volatility shocks, and is published at a fixed interval.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -18,11 +18,17 @@ namespace ScenarioGrid.Models.Oracles;
 /// longRunVariance = (1 + premium) * long-run variance of the market
 /// gap             = exponential average of ln(price) over fallMemory - ln(price)
 /// fall            = gap, but at least 0 and at most 0.7
-/// varianceAdded   = max(currentVariance * (stress^2 - 1), fallResponse * fall^2)
+/// varianceRemoved = min(currentVariance, longRunVariance) * max(1 - stress^2, 0)
+/// varianceAdded   = max(currentVariance * (stress^2 - 1), fallResponse * fall^2) - varianceRemoved
 /// </code>
 /// <para>
-/// With <c>quotes</c>, the surface starts as it was fitted to them, whatever the market's volatility. Each of the two
-/// variances is then its fitted value times (1 + premium) times the market's relative change since the start.
+/// With <c>quotes</c>, each of the two variances stays at its fitted value times (1 + premium), and only falls and
+/// shocks move the surface. It ignores the market's own variance, even that of <c>heston-market</c> or
+/// <c>bates-market</c>. A market's variance can change for only hours, which hardly affects a real 30-day quote.
+/// </para>
+/// <para>
+/// A volatility shock with a multiple below 1 lowers the surface. It scales the lower of the two variances, so no
+/// forward variance is negative. A multiple of 0.5 lowers a flat surface by 18 % at 30 days, and by 3 % at 180 days.
 /// </para>
 /// <para>
 /// Market makers expect the added variance to decay with time constant shockTime, so it raises short expiries most. The
@@ -33,8 +39,8 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>
 /// The defaults of fallResponse, fallMemory and shockTime were chosen on Deribit quotes during 22 falls of BTC and ETH
 /// up to March 2026. None exceeded 18 %, so the response to a larger fall is extrapolated, and its bound is assumed.
-/// A rally adds no variance. Ordinary price noise adds about 3 % to the mean 30-day variance. In a market whose own
-/// variance rises in a fall, the two responses add up.
+/// A rally adds no variance. Ordinary price noise adds about 3 % to the mean 30-day variance. Without quotes, in a
+/// market whose own variance rises in a fall, the two responses add up.
 /// </para>
 /// <para>
 /// Source: Gatheral and Jacquier, "Arbitrage-free SVI volatility surfaces" (2014). There is no butterfly arbitrage if
@@ -72,6 +78,9 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
     /// <summary>Replaces a price of 0, which has no logarithm.</summary>
     private const double MinPrice = 1e-300;
+
+    /// <summary>Lowest annualised variance. Option prices need a positive one.</summary>
+    private const double MinVariance = 1e-6;
 
     private double _publications;
     private double _gapRetention;
@@ -181,8 +190,8 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Mean-reversion speed of the implied variance.</summary>
     [Bounds(1e-3, 1e7)] public Lane<PerYear> VarianceReversionSpeed { get; } = Lane.Output<PerYear>();
 
-    /// <summary>Annualised variance that a fall or a shock adds.</summary>
-    [Bounds(0, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
+    /// <summary>Annualised variance that a fall or a shock adds. It is negative if a shock calms the market.</summary>
+    [Bounds(-1e6, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
 
     /// <summary>Rate at which market makers expect the shock to decay.</summary>
     [Bounds(1e-3, 1e6)] public Lane<PerYear> ShockFading { get; } = Lane.Output<PerYear>();
@@ -203,12 +212,6 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Gas paid for publications.</summary>
     [Bounds(0)] public Lane<Usd> GasPaid { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Current variance of the market at the start.</summary>
-    public Lane<PerYear> InitialMarketVariance { get; } = Lane.State<PerYear>();
-
-    /// <summary>Long-run variance of the market at the start.</summary>
-    public Lane<PerYear> InitialMarketLongRunVariance { get; } = Lane.State<PerYear>();
-
     /// <summary>Logarithm of the price at the end of the last tick.</summary>
     public Lane<Number> LogPrice { get; } = Lane.State<Number>();
 
@@ -219,8 +222,6 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     {
         LogPrice[i] = ComputeLogPrice(i);
         Gap[i] = 0;
-        InitialMarketVariance[i] = MarketCurrentVariance[i];
-        InitialMarketLongRunVariance[i] = MarketLongRunVariance[i];
         Publish(i, updates: true);
     }
 
@@ -254,10 +255,6 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         }
     }
 
-    /// <summary>Returns a fitted volatility's square times the relative change in a variance of the market.</summary>
-    private static Vec FollowMarket(double volatility, Vec variance, Vec initialVariance) =>
-        volatility * volatility * Vec.Select(initialVariance > 0, variance / initialVariance, 1);
-
     private Vec ComputeLogPrice(int i) => LaneMath.Log(Vec.Max(MarketPrice[i], MinPrice));
 
     private void Publish(int i, Mask updates)
@@ -270,19 +267,21 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         var reversionSpeed = MarketMeanReversion[i];
         if (p.Quotes is { } fitted)
         {
-            current = FollowMarket(fitted.ShortVolatility, current, InitialMarketVariance[i]);
-            longRun = FollowMarket(fitted.LongVolatility, longRun, InitialMarketLongRunVariance[i]);
+            current = fitted.ShortVolatility * fitted.ShortVolatility;
+            longRun = fitted.LongVolatility * fitted.LongVolatility;
             reversionSpeed = fitted.ReversionSpeed;
         }
 
         Vec premiumFactor = 1 + p.Premium;
         var stress = MarketStress[i];
-        Update(CurrentVariance, premiumFactor * current, 1e-6);
-        Update(LongRunVariance, premiumFactor * longRun, 1e-6);
+        Update(CurrentVariance, premiumFactor * current, MinVariance);
+        Update(LongRunVariance, premiumFactor * longRun, MinVariance);
         Update(VarianceReversionSpeed, reversionSpeed, 1e-3);
         var fall = Vec.Clamp(Gap[i], 0, MaxFall);
         var stressVariance = premiumFactor * current * (stress * stress - 1);
-        Update(VarianceAdded, Vec.Max(stressVariance, p.FallResponse * fall * fall), 0);
+        var lowerVariance = Vec.Min(CurrentVariance[i], LongRunVariance[i]);
+        var varianceRemoved = Vec.Min(lowerVariance * Vec.Max(1 - stress * stress, 0), lowerVariance - MinVariance);
+        Update(VarianceAdded, Vec.Max(stressVariance, p.FallResponse * fall * fall) - varianceRemoved, -1e6);
         ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
         var totalVariance = Ssvi.AtTheMoney(
             CurrentVariance[i], LongRunVariance[i], VarianceReversionSpeed[i], VarianceAdded[i], ShockFading[i],

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A period of high volatility, followed by a decay to the normal level.</summary>
+/// <summary>A period of high or low volatility, followed by a return to the normal level.</summary>
 /// <remarks>
 /// <para>t is the time since the onset, and the parameter <c>for</c> is the time until the shock starts to fade:</para>
 /// <code>
@@ -32,7 +32,7 @@ public sealed class VolatilityShock(VolatilityShock.Parameters p) : Shock
 
     public sealed record Parameters
     {
-        /// <summary>Volatility as a multiple of its normal level.</summary>
+        /// <summary>Volatility as a multiple of its normal level. Below 1, implied volatility falls too.</summary>
         [Sourced("ETH, March 2020", IsEstimate = true)]
         [Bounds(0.01, 100)] public Quantity<Number> Multiple { get; init; } = new(5.3);
 

@@ -12,9 +12,6 @@ internal sealed class DeskMoves(DeskHoldings holdings, Func<DeskHoldings, double
     /// <summary>The size of the crash and the rally (assumed).</summary>
     public const double Size = 0.2;
 
-    /// <summary>The share by which implied volatilities fall (assumed).</summary>
-    public const double VolatilityFall = 0.2;
-
     public const int HorizonDays = 2;
 
     private const double HorizonYears = HorizonDays / 365.0;
@@ -23,6 +20,7 @@ internal sealed class DeskMoves(DeskHoldings holdings, Func<DeskHoldings, double
     private const double ExpiredYears = 1e-12;
 
     /// <summary>Returns the relative price moves to test in addition to the crash and the rally.</summary>
+    /// <remarks>A move of 0 is a calm market, in which implied volatility falls too.</remarks>
     public List<double> Choose()
     {
         const double Step = 0.001;
@@ -34,22 +32,22 @@ internal sealed class DeskMoves(DeskHoldings holdings, Func<DeskHoldings, double
             return [loss, loss + dollarDelta * move];
         }
 
-        return new AdverseMoves(factors: 1, ComputeLosses).Choose().ConvertAll(shares => Size * shares[0]);
+        var moves = new AdverseMoves(factors: 1, ComputeLosses).Choose().ConvertAll(shares => Size * shares[0]);
+
+        // A calendar spread can gain from time decay, and still lose if implied volatility falls.
+        var hasLongOption = holdings.Options.Any(option => option.Size > 0);
+        return hasLongOption && !moves.Contains(0) ? [0, .. moves] : moves;
     }
 
     /// <summary>Returns the largest loss in dollars among all moves, if the positions are not traded.</summary>
     public double ComputeWorstLoss() => Choose().Concat([-Size, Size]).Max(move => ComputeLoss(move));
 
-    /// <summary>Returns true if a calm market exceeds a loss in dollars only if implied volatilities fall.</summary>
-    public bool NeedsVolatilityFallToLose(double loss) =>
-        ComputeLoss(move: 0) <= loss && ComputeLoss(move: 0, -VolatilityFall) > loss;
-
     private static DeskOption Age(DeskOption option) =>
         option with { Years = Math.Max(option.Years - HorizonYears, ExpiredYears) };
 
-    private double ComputeLoss(double move, double volatilityMove = 0)
+    private double ComputeLoss(double move)
     {
         var atHorizon = holdings with { Options = [.. holdings.Options.Select(Age)] };
-        return computeValue(holdings) - computeValue(atHorizon.Move(move, volatilityMove));
+        return computeValue(holdings) - computeValue(atHorizon.Move(move, 0));
     }
 }

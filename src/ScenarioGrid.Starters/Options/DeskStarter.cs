@@ -7,9 +7,6 @@ namespace ScenarioGrid.Starters.Options;
 /// <summary>The first campaign for an options desk, which compares rules for its delta hedge.</summary>
 public static class DeskStarter
 {
-    /// <summary>The realised volatility of a calm market, as a share of the implied one (assumed).</summary>
-    private const double CalmVolatilityShare = 0.5;
-
     /// <summary>The share of its equity that the desk may lose (assumed).</summary>
     private const double MaxLostShare = 0.2;
 
@@ -62,7 +59,8 @@ public static class DeskStarter
 
             """;
         var moves = new DeskMoves(book.Combine(0), computeValue).Choose();
-        return (scenario + FormatQuestion(FormatCases(moves, volatility))).ReplaceLineEndings("\n");
+        var calm = moves.Contains(0) ? FormatCalmShock() : "";
+        return (scenario + FormatQuestion(calm, FormatCases(moves))).ReplaceLineEndings("\n");
     }
 
     /// <summary>Returns a line that prevents a pass if the valuation shows a loss that no case simulates.</summary>
@@ -76,31 +74,29 @@ public static class DeskStarter
             entries += "\n  - a separate test of each account  # They are pooled, but one can lose all its equity.";
         }
 
-        var limit = MaxLostShare * book.Accounts.Sum(account => account.Value);
-        if (new DeskMoves(book.Combine(0), computeValue).NeedsVolatilityFallToLose(limit))
-        {
-            entries += "\n  - a test of falling implied volatility  # No case has one, but a fall by "
-                + $"{Percent(DeskMoves.VolatilityFall)} breaches the limit.";
-        }
-
         return entries.Length > 0 ? $"\nmissing:{entries}" : "";
     }
 
-    private static string FormatCases(List<double> moves, double volatility)
+    /// <summary>Returns the shock that lowers realised and implied volatility, which one case switches on.</summary>
+    private static string FormatCalmShock() =>
+        "\n    # ASSUMED: a calm market has half the volatility, which lowers implied volatility too. It is off here."
+        + "\n    - {name: calm, at: 0s, shock: volatility, market: underlying, multiple: 0.5, "
+        + $"for: {DeskMoves.HorizonDays}d, severity: 0}}";
+
+    private static string FormatCases(List<double> moves)
     {
-        // At the implied volatility, frequent hedging would earn back the time decay.
-        var calm = $", underlying.volatility: {Percent(Math.Round(CalmVolatilityShare * volatility, 3))}/yr";
-        var cases = moves.Select(move => $"\n    - {{crash.size: {Percent(move)}{(move == 0 ? calm : "")}}}");
+        const string Calm = ", calm.severity: 1";
+        var cases = moves.Select(move => $"\n    - {{crash.size: {Percent(move)}{(move == 0 ? Calm : "")}}}");
         return moves.Count > 0
             ? $"\n  cases:  # ASSUMED: calmer markets that harm this desk{string.Concat(cases)}"
             : "";
     }
 
-    private static string FormatQuestion(string cases) => $$"""
+    private static string FormatQuestion(string calm, string cases) => $$"""
           stress:
             # ASSUMED: the size of the crash. 'scenariogrid series prices.csv' prints the worst real falls.
             - {name: crash, at: 3h, shock: price-jump, market: underlying, size: -{{MoveSize}}, fall: 12h}
-            - {at: 3h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}
+            - {at: 3h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}{{calm}}
         current:  # ASSUMED: how you hedge today
           hedger.rule: interval
           hedger.interval: 1d

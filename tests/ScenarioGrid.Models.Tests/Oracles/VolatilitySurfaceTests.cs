@@ -86,15 +86,49 @@ public class VolatilitySurfaceTests
     }
 
     [Fact]
-    public void A_fitted_surface_starts_at_its_quotes_and_follows_relative_changes_of_the_market()
+    public void A_fitted_surface_stays_at_its_quotes_whatever_the_variance_of_the_market()
     {
         var quotes = new FittedSurface(0.3, 0.5, 10, -0.3, 1, 0.4);
         var surface = new VolatilitySurface(new() { Quotes = quotes, Premium = new(0), Interval = new(60) });
         var harness = Run(surface, seconds: 60).Start();
         Assert.Equal(quotes.VolatilityAt(30 / 365.0, 0), surface.MonthVolatility.Span[0], 1e-12);
-        harness.Set(surface.MarketCurrentVariance, 4 * 0.64).Step();
-        Assert.Equal(4 * 0.09, surface.CurrentVariance.Span[0], 1e-12);
-        Assert.Equal(0.25, surface.LongRunVariance.Span[0], 1e-12);
+        harness.Set(surface.MarketCurrentVariance, 4 * 0.64).Set(surface.MarketLongRunVariance, 2 * 0.64).Step();
+        Assert.Equal(quotes.VolatilityAt(30 / 365.0, 0), surface.MonthVolatility.Span[0], 1e-12);
+    }
+
+    /// <summary>
+    /// Three quarters of the variance are missing, with a time constant of 15 days. That is 43.2 % of a month on
+    /// average, so the month keeps 67.6 % of its variance and 82.2 % of its volatility.
+    /// </summary>
+    [Fact]
+    public void Half_the_volatility_lowers_a_flat_surface_until_the_shock_ends()
+    {
+        var surface = new VolatilitySurface(new() { Premium = new(0) });
+        var harness = Run(surface, seconds: 300).Start().Set(surface.MarketStress, 0.5).Step();
+        Assert.Equal(0.822 * 0.8, surface.MonthVolatility.Span[0], 1e-3);
+
+        harness.Set(surface.MarketStress, 1).Step();
+        Assert.Equal(0.8, surface.MonthVolatility.Span[0], 1e-12);
+    }
+
+    [Theory]
+    [InlineData(0.2, 1.5)]
+    [InlineData(1.5, 0.2)]
+    public void Total_variance_grows_with_the_expiry_even_if_a_shock_stops_the_market(double near, double far)
+    {
+        var quotes = new FittedSurface(near, far, 300, -0.3, 1, 0.4);
+        var surface = new VolatilitySurface(new() { Quotes = quotes });
+        Run(surface, seconds: 300).Start().Set(surface.MarketStress, 0).Step();
+
+        var previous = 0.0;
+        for (var years = 1e-9; years < 2; years *= 1.5)
+        {
+            var total = Ssvi.AtTheMoney(
+                surface.CurrentVariance[0], surface.LongRunVariance[0], surface.VarianceReversionSpeed[0],
+                surface.VarianceAdded[0], surface.ShockFading[0], years)[0];
+            Assert.True(total > previous, $"The total variance falls from {previous} to {total} at {years} years.");
+            previous = total;
+        }
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class Smile(string slot = "surface") : Part
     /// <summary>Speed at which the variance reverts to its long-run level.</summary>
     public Lane<PerYear> ReversionSpeed { get; } = Lane.Input<PerYear>(slot + ".varianceReversionSpeed");
 
-    /// <summary>Annual variance added by a shock.</summary>
+    /// <summary>Annual variance added by a shock. It is negative if the shock calms the market.</summary>
     public Lane<PerYear> ShockVariance { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");
 
     /// <summary>Speed at which market makers expect the shock to fade.</summary>

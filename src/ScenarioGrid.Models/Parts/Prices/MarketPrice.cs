@@ -243,6 +243,13 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     [MarketCondition]
     public Lane<Number> VolatilityMultiple { get; } = Lane.StressInput<Number>(1);
 
+    /// <summary>
+    /// Further multiplier of the volatility, at most 1, with which the check of the horizon nearly stops the market. It
+    /// is not part of volatilityStress, so option quotes ignore it.
+    /// </summary>
+    [MarketCondition]
+    public Lane<Number> CalmMultiple { get; } = Lane.StressInput<Number>(1);
+
     /// <summary>Extra volatility from transient price swings, which revert within hours.</summary>
     [MarketCondition]
     public Lane<Volatility> Whipsaw { get; } = Lane.StressInput<Volatility>(0);
@@ -387,7 +394,7 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public PriceStepInputs BeginStep(in Tick tick, int i, Vec stress)
     {
-        var multiple = VolatilityMultiple[i];
+        var multiple = GetMultiple(i);
         var weight = Vec.Clamp(stress, 0, 1);
         var normal = (weight > 0).Any
             ? Vec.Sqrt(1 - weight) * Normal[i] + Vec.Sqrt(weight) * tick.SharedNormal(SharedFactor, i)
@@ -399,7 +406,8 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     public void Publish(in Tick tick, int i, Vec logPrice, Vec normal)
     {
         var variance = Vec.Max(CurrentVariance[i] - SystemicVariance, 0);
-        Publish(tick, i, logPrice, normal, new PriceMotion(VolatilityMultiple[i] * VolatilityMultiple[i] * variance));
+        var multiple = GetMultiple(i);
+        Publish(tick, i, logPrice, normal, new PriceMotion(multiple * multiple * variance));
     }
 
     /// <summary>
@@ -409,8 +417,8 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
     public void Publish(in Tick tick, int i, Vec logPrice, Vec normal, in PriceMotion motion)
     {
         var jump = motion.Jump + ShiftJump(tick, i);
-        var multiple = VolatilityMultiple[i];
-        VolatilityStress[i] = multiple;
+        var multiple = GetMultiple(i);
+        VolatilityStress[i] = VolatilityMultiple[i];
         var logPriceBeforeImpact = logPrice;
         logPrice += multiple * _impact * NetFlow[i];
         ImpactPerDollar[i] = multiple * _impact;
@@ -449,6 +457,10 @@ public sealed class MarketPrice(MarketParameters p, int factors = 1) : Part
         Volatility[i] = Vec.Sqrt(variance);
         Drawdown[i] = 1 - price / peak;
     }
+
+    /// <summary>Returns the volatility multiplier v.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vec GetMultiple(int i) => VolatilityMultiple[i] * Vec.Min(CalmMultiple[i], 1);
 
     /// <summary>Returns the lasting change of the log price that net purchases in dollars cause.</summary>
     private Vec GetLastingImpact(int i, Vec purchases)

@@ -90,15 +90,32 @@ public sealed class AdverseCaseTests : IDisposable
         (await RunAsync("options", files, "--set", $"limits=[desk.lost.p95 < {limit}]")).Expect(exitCode);
     }
 
-    /// <summary>Straddles lose 341k if implied volatility falls by a fifth. The equity is 600k or 6M.</summary>
+    /// <summary>
+    /// A calm market lowers the volatility of 56 days by a tenth, which costs the straddles 170k. The equity is 600k or
+    /// 6M.
+    /// </summary>
     [Theory]
-    [InlineData("long-vega", ExitCode.Undecided)]
+    [InlineData("long-vega", ExitCode.LimitViolated)]
     [InlineData("long-vega-funded", ExitCode.Ok)]
     public async Task A_desk_that_cannot_bear_a_fall_of_implied_volatility_does_not_pass(string desk, int exitCode)
     {
         string[] files = ["--positions", GetFile("desks", desk), "--quotes", GetFile("desks", "quotes")];
 
         (await RunAsync("options", files)).Expect(exitCode);
+    }
+
+    /// <summary>Both desks gain from time decay. Only the calendar spread loses if implied volatility falls.</summary>
+    [Theory]
+    [InlineData("calendar-spread", true)]
+    [InlineData("unhedged", false)]
+    public async Task A_desk_with_long_options_is_tested_in_a_calm_market(string desk, bool hasCalmCase)
+    {
+        string[] files = ["--positions", GetFile("desks", desk), "--quotes", GetFile("desks", "quotes")];
+
+        (await ConsoleRun.RunAsync(["init", "options", .. files, "--dir", _folder.Path])).Expect(ExitCode.Ok);
+
+        var campaign = await File.ReadAllTextAsync(_folder["campaign.yaml"]);
+        Assert.Equal(hasCalmCase, campaign.Contains("calm.severity: 1", StringComparison.Ordinal));
     }
 
     private static string GetFile(string folder, string name) =>

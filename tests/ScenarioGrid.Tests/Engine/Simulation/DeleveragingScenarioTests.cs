@@ -1,8 +1,8 @@
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>
-/// A contract like Hyperliquid's SOL on 10 October 2025, of which 618M USD was liquidated and 276M USD deleveraged. The
-/// open interest, the leverage and the vault are assumed, so these tests show what decides the result.
+/// A contract like Hyperliquid's SOL on 10 October 2025, where the backstop took over about 171M USD and 276M USD was
+/// deleveraged. The open interest, the leverage and the vault are assumed, so these tests show what decides the result.
 /// </summary>
 public class DeleveragingScenarioTests
 {
