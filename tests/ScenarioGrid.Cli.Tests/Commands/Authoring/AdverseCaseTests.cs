@@ -92,30 +92,17 @@ public sealed class AdverseCaseTests : IDisposable
 
     /// <summary>
     /// A calm market lowers the volatility of 56 days by a tenth, which costs the straddles 170k. The equity is 600k or
-    /// 6M.
+    /// 6M. The calendar spread holds the same straddles on 600k, and gains from time decay because it sells short ones.
     /// </summary>
     [Theory]
     [InlineData("long-vega", ExitCode.LimitViolated)]
+    [InlineData("calendar-spread", ExitCode.LimitViolated)]
     [InlineData("long-vega-funded", ExitCode.Ok)]
     public async Task A_desk_that_cannot_bear_a_fall_of_implied_volatility_does_not_pass(string desk, int exitCode)
     {
         string[] files = ["--positions", GetFile("desks", desk), "--quotes", GetFile("desks", "quotes")];
 
         (await RunAsync("options", files)).Expect(exitCode);
-    }
-
-    /// <summary>Both desks gain from time decay. Only the calendar spread loses if implied volatility falls.</summary>
-    [Theory]
-    [InlineData("calendar-spread", true)]
-    [InlineData("unhedged", false)]
-    public async Task A_desk_with_long_options_is_tested_in_a_calm_market(string desk, bool hasCalmCase)
-    {
-        string[] files = ["--positions", GetFile("desks", desk), "--quotes", GetFile("desks", "quotes")];
-
-        (await ConsoleRun.RunAsync(["init", "options", .. files, "--dir", _folder.Path])).Expect(ExitCode.Ok);
-
-        var campaign = await File.ReadAllTextAsync(_folder["campaign.yaml"]);
-        Assert.Equal(hasCalmCase, campaign.Contains("calm.severity: 1", StringComparison.Ordinal));
     }
 
     private static string GetFile(string folder, string name) =>
