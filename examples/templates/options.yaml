@@ -4,8 +4,8 @@ version: 1
 campaign: options
 draft: true                           # Delete this line when the values are your own.
 description: >-
-  Are the margin scenarios of an options exchange wide enough for its insurance fund to cover a crash? The accounts
-  are synthetic, and have adapted to each margin.
+  Are the margin scenarios of an options exchange wide enough for its insurance fund to cover an instant move in either
+  direction? The accounts are synthetic, and have adapted to each margin.
 paths: 128
 scenario:
   horizon: 3h
@@ -35,10 +35,13 @@ scenario:
       openInterest: 400M USD          # REPLACE: the notional value of all long positions, from the statistics page
       optionShare: 60 %               # REPLACE: the share of that value in options rather than perpetuals
       volatilityShock: 50 %           # REPLACE: the rise in volatility in your portfolio margin specification
+      standardInitialMargin: 20 %     # REPLACE: the margins of perpetuals in accounts without options
+      standardMaintenanceMargin: 13 %
       initialInsuranceFund: 10M USD   # REPLACE: the balance of the fund
   stress:
     # REPLACE the size: the underlying's worst hour. 'scenariogrid series prices.csv' prints it.
-    - {name: crash, at: 1h, shock: price-jump, market: underlying, size: -25 %, fall: 40m}
+    # The move is instant, because auctions finish during a slow one whatever the margin is.
+    - {name: crash, at: 1h, shock: price-jump, market: underlying, size: -25 %, fall: 0s}
     - {at: 1h, shock: liquidity-flight, venue: venue, fraction: 60 %, halfLife: 10m}
 current:
   exchange.priceRange: 16 %           # REPLACE: the largest price move in your portfolio margin specification
@@ -51,7 +54,7 @@ uncertainties:                        # stress cases, in which the limit must ho
 labels:
   exchange.priceRange: Price range of margin scenarios
 objectives:
-  capital: minimise exchange.capitalPerNotional.mean
+  margin: minimise exchange.requiredMargin.mean
   loss: {report: exchange.badDebt.es95}
 limits:
   - exchange.socialisedLoss.p95 < 1M USD  # REPLACE: the loss beyond the fund that your risk policy tolerates

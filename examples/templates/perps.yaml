@@ -45,12 +45,15 @@ uncertainties:                        # stress cases, in which the limit must ho
   crash.severity: [1.2]
   cases:
     - {crash.size: +25 %}             # a rally, in which the short positions lose
+    - {crash.size: -10 %, crash.fall: 0s}  # REPLACE: gaps, which leave no time to liquidate
+    - {crash.size: +10 %, crash.fall: 0s}
 labels:
   perps.initialInsuranceFund: Insurance fund
 measures:
   lossPassedOn: perps.adlLoss + perps.socialisedLoss + perps.unpaidLoss
 objectives:
   capital: minimise perps.capitalPerNotional.mean
+  margin: {report: perps.requiredMargin.mean}
   loss: {report: perps.badDebt.es95}
 limits:
   - lossPassedOn.p95 < 500k USD       # REPLACE: the loss beyond the fund that your risk policy tolerates

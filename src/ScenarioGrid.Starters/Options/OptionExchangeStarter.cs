@@ -112,9 +112,6 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
         var liquidatable = $"\n  - exchange.liquidatableAtStart.mean < {Dollars(LiquidatedShare * _notional)}  "
             + $"# ASSUMED: {Percent(LiquidatedShare)} of all positions";
         return $$"""
-            labels:
-              exchange.liquidatableAtStart: Liquidatable at once
-              exchange.badDebt: Cost of the gap
             objectives:
               margin: minimise exchange.requiredMargin.mean
               loss: {report: exchange.badDebt.es95}

@@ -255,6 +255,14 @@ public sealed class ExchangeStarter(
             yield return FormatCase(shares);
         }
 
+        yield return "    # Gaps of half that size in both directions, which leave no time to liquidate.";
+        foreach (var sign in (int[])[-1, 1])
+        {
+            var gaps = _factors.OrderBy(factor => !factor.IsChanged).Select(factor =>
+                $"{factor.Prefix}-move.size: {Percent(sign * factor.Move / 2)}, {factor.Prefix}-move.fall: 0s");
+            yield return $"    - {FlowMap(gaps.Concat(halfDepth))}";
+        }
+
         if (LongTailFactors.Any())
         {
             var settings = FlashCrash.ListSettings([.. LongTailFactors.Select(factor => $"{factor.Prefix}-move")]);
@@ -289,6 +297,12 @@ public sealed class ExchangeStarter(
         yield return "  lossPassedOn: perps.adlLoss + perps.socialisedLoss + perps.unpaidLoss";
         yield return "objectives:";
         yield return "  loss: minimise perps.badDebt.es95";
+        var changesMargin = proposal?.Changes.Any(change => change.Setting.Term != MarketTerm.OpenInterestCap) == true;
+        if (changesMargin)
+        {
+            yield return "  margin: {report: perps.requiredMargin.mean}";
+        }
+
         yield return "  liquidations: {report: perps.liquidated.mean}";
         yield return "  fund: {report: perps.insuranceDraw.p95}";
         yield return "  deleveraging: {report: perps.adlNotional.p95}";
@@ -298,7 +312,7 @@ public sealed class ExchangeStarter(
             + $"# ASSUMED: {Percent(BackstopLossShare)} of the vault";
         yield return $"  - lossPassedOn.p95 < {Dollars(TradersLossShare * _largerSide)}  "
             + $"# ASSUMED: {Percent(TradersLossShare)} of the open interest";
-        if (proposal?.Changes.Any(change => change.Setting.Term != MarketTerm.OpenInterestCap) == true)
+        if (changesMargin)
         {
             // Filled caps can double the positions that are liquidatable today.
             var allowed = 2 * MarginRisk.Compute(book).Value + LiquidatedShare * _largerSide;

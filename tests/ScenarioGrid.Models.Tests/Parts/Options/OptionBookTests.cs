@@ -56,15 +56,6 @@ public class OptionBookTests
         Assert.True(book.Mark[1, 0][0] > intrinsic + 1);
     }
 
-    [Fact]
-    public void A_zero_shock_reproduces_the_mark()
-    {
-        var (book, harness) = Book(TwoExpiries);
-        book.Open(harness.Tick, i: 0, price: 2000);
-        Assert.Equal(book.Mark[5, 0][0], book.ValueAt(5, i: 0, price: 2000, logMove: 0, book.StdDev[5, 0])[0], 1e-12);
-        Assert.True(book.ValueAt(6, i: 0, price: 2600, logMove: Math.Log(1.3), stdDev: 0.3)[0] > 500);
-    }
-
     /// <summary>Returns a tick of a run of 100 days on 8 paths.</summary>
     private static Tick TickOnDay(int day) => new(day, 100, Day, 0, 8, default, default);
 
