@@ -10,8 +10,9 @@ internal static class DeskPrinter
     private const string Assumptions = "Each option is valued by Black-76 at its own forward and implied volatility. "
         + "Moves are instant and relative: +50 % takes a volatility of 40 % to 60 %.";
 
-    private const string Advice = "Use --shock all=-20% --shock all.iv=50% for another move, and --margin derive for "
-        + "the margin. To simulate the desk, start with 'scenariogrid init options --positions FILE --quotes FILE'.";
+    private const string Advice = "Use --shock all=-20% --shock all.iv=50% for another move, --margin derive for the "
+        + "margin, and --change priceRange=15% for a change of it. To simulate the accounts, start with "
+        + "'scenariogrid init options --positions FILE --quotes FILE'.";
 
     /// <summary>Prints the summary, the tables, and last the result of any requested shock.</summary>
     public static void Print(DeskExposure desk, Terminal terminal)

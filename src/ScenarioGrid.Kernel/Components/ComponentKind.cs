@@ -214,7 +214,8 @@ public sealed class ComponentKind
         }
 
         var parameters = ParameterInfo.WithRiskTerms(changes.Parameters);
-        copy._members = new(_members.Value with { Parameters = parameters, Data = items, Ports = changes.Apply(Ports) });
+        var ports = changes.Apply(Ports);
+        copy._members = new(_members.Value with { Parameters = parameters, Data = items, Ports = ports });
         copy._addedIndices = changes.Parameters.Index().Skip(defaults.Length)
             .ToDictionary(added => added.Item.Name, added => added.Index, StringComparer.Ordinal);
         if (Type.GetCustomAttribute<MultiAssetAttribute>() is { } multiAsset

@@ -57,7 +57,8 @@ namespace ScenarioGrid.Models.Attacks;
 [Slot(
     "lending",
     "Lender from which the attacker borrows against overvalued collateral. Its oracle, cash and caps bound the "
-    + "loan, and it bears the bad debt. It lends nothing while it is paused, frozen or halted, or rejects its price.")]
+    + "open loans, so a liquidation makes room for more. It bears the bad debt. "
+    + "It lends nothing while it is paused, frozen or halted, or rejects its price.")]
 [Slot(
     "venue",
     "Venue or router at which the attacker buys the collateral. It must trade the lender's collateral. The "

@@ -132,6 +132,9 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// <summary>True backing of the bridge that backs the token, or 1 if no bridge backs it.</summary>
     public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("market/bridge.backing?", fallback: 1);
 
+    /// <summary>Its publicly known backing. A rollup publishes only this one, because it hides no theft.</summary>
+    public Lane<Fraction> KnownBacking { get; } = Lane.Input<Fraction>("market/bridge.knownBacking?", fallback: 1);
+
     /// <summary>Share of par that the bridge's shortfall leaves to a token.</summary>
     public Lane<Fraction> DilutedBacking { get; } = Lane.Input<Fraction>("market.dilutedBacking?", fallback: 1);
 
@@ -374,7 +377,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
         var isRobbed = BackingStolen[i] > BackingStolenBefore[i];
         BackingStolenBefore[i] = BackingStolen[i];
-        EmptiedShare[i] = Vec.Select(isRobbed, 1 - Theft.GetContainment(BridgeBacking[i]), EmptiedShare[i]);
+        var left = Vec.Min(BridgeBacking[i], KnownBacking[i]);
+        EmptiedShare[i] = Vec.Select(isRobbed, 1 - Theft.GetContainment(left), EmptiedShare[i]);
 
         // Losses from a crash or a wrong oracle are no part of the theft, so they do not relieve the holders.
         var passedOn = GetCounterpartyLoss(DilutedBacking[i], i) - GetCounterpartyLoss(backing: 1, i);

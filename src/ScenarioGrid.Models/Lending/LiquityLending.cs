@@ -35,7 +35,8 @@ namespace ScenarioGrid.Models.Lending;
 /// <para>
 /// The system is in recovery mode while TCR is below criticalRatio. A position above minimumRatio is then liquidated
 /// only if the pool can offset its whole debt, and its owner keeps the collateral that is not seized. Positions whose
-/// collateral is worth no more than their debt bypass the pool and are redistributed in full.
+/// collateral is worth no more than their debt bypass the pool and are redistributed in full. An attacker's loan must
+/// leave TCR at criticalRatio or above, or else have that ratio itself. Other borrowers' loans are not checked.
 /// </para>
 /// <para>
 /// A position is liquidated whole or not at all. A synthetic cohort or a merged row counts as a whole number of equal
@@ -179,6 +180,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPo
         {
             BookThreshold = 1 / (BookRatio.IsNone ? MinimumRatio : BookRatio),
             MintsBorrowedToken = true,
+            MinTotalRatio = CriticalRatio,
         };
 
         /// <inheritdoc/>

@@ -36,10 +36,10 @@ namespace ScenarioGrid.Models.Margin;
 /// </para>
 /// <para>
 /// With a file of positions, its accounts replace the generated traders. Each option starts at its own quote, and is
-/// not relisted. No account hedges, and dated futures count as perpetuals. Before the start, the accounts can respond
-/// to the margin terms as in <c>perpetual-margin</c>. Today's terms are those under current, or else in the scenario.
-/// With a file, tradersAdapt is false by default. Generated traders have always adapted, because each holds a multiple
-/// of its initial margin.
+/// not relisted. No account hedges, and dated futures count as perpetuals until they expire. Before the start,
+/// the accounts can respond to the margin terms as in <c>perpetual-margin</c>. Today's terms are those under current,
+/// or else in the scenario. With a file, tradersAdapt is false by default. Generated traders have always adapted,
+/// because each holds a multiple of its initial margin.
 /// </para>
 /// <para>
 /// Market makers and liquidators hedge at any cost. They are charged the difference between the market price and the
@@ -451,6 +451,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
     protected override void Quote(in Tick tick, int i)
     {
         PriceCheck.Update(tick, i);
+        OptionAccounts.SettleFutures(tick, i);
         OptionAccounts.Mark(i, Book);
         if (_isMarginUpdateDue)
         {

@@ -17,6 +17,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
 ///             A sale for a bill is 2 % larger than the bill. Proceeds arrive once the bridge has paid them.
 /// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
+///             Nothing counts that would have to cross a bridge that has closed for good.
 /// holdings    are valued at the venue's price, or at the market price while the venue is closed or empty.
 ///             Proceeds that wait at the bridge are valued at its known backing.
 /// saleCost    = tokens sold * market price without the lasting impact of the treasury's sales - proceeds
@@ -223,7 +224,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var earlierBills = Vec.Max(Owed[i] - newBills, 0);
         PreviousBills[1, i] = PreviousBills[0, i];
         PreviousBills[0, i] = _expensesDue;
-        var uncovered = Owed[i] - GetExpectedDollars(i);
+        var reachable = Vec.Select(Transfers.BridgeIsClosed[i], Transfers.Travelling[i], GetExpectedDollars(i));
+        var uncovered = Owed[i] - reachable;
         Unpaid[i] = Vec.Max(earlierBills, uncovered);
 
         // The tolerance of one dollar keeps rounding errors from counting as insolvency.

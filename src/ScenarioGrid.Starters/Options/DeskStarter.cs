@@ -18,7 +18,9 @@ public static class DeskStarter
     public static string Create(DeskFiles files, Func<DeskHoldings, double> computeValue)
     {
         ArgumentNullException.ThrowIfNull(files);
-        var (book, market, volatility) = (files.Book, files.Market, files.Volatility);
+        var book = files.Book;
+        var market = files.Market;
+        var volatility = files.Volatility;
         var assetClass = files.IsMajor ? "major" : "long-tail";
         var liquidity = files.IsMajor ? "20B USD" : "1B USD";
         var missing = FormatMissing(book, computeValue);

@@ -35,7 +35,7 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
     private string Fund => Dollars(FundShare * _notional / 2);
 
     /// <summary>The size of the instant moves (assumed).</summary>
-    private string Gap => Percent(files.IsMajor ? 0.15 : 0.3);
+    private string Gap => Percent(files.IsMajor ? 0.2 : 0.4);
 
     /// <summary>Returns the YAML.</summary>
     public string Format() => (FormatScenario() + FormatProposal() + FormatQuestion()).ReplaceLineEndings("\n");
@@ -43,8 +43,9 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
     private string FormatScenario()
     {
         var subject = _changes.Count > 0 ? "the proposed margin" : "today's margin";
+        var assumedDepth = files.IsMajor ? "100M" : "5M";
         var venueDepth = depth is null
-            ? $"depthAt2Percent: {(files.IsMajor ? "100M" : "5M")} USD}}  # ASSUMED: where liquidators hedge"
+            ? $"depthAt2Percent: {assumedDepth} USD}}  # ASSUMED: where liquidators hedge"
             : $"{depth.Format(files.Market.Spot)}}}";
         var missing = depth is null && !files.IsMajor
             ? $"\nmissing:  # State it, then delete these lines.\n  - the depth of {files.Market.Name}"
@@ -54,6 +55,9 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
         var adapts = _changes.Count > 0
             ? "\n      tradersAdapt: true  # Traders use a lower margin, and meet a higher one."
             : "";
+        var spot = ExactDollars(files.Market.Spot);
+        var volatility = Percent(Math.Round(files.Volatility, 3));
+        var assetClass = files.IsMajor ? "major" : "long-tail";
         return $$"""
             # yaml-language-server: $schema=scenariogrid.schema.json
             # Replace the values that are marked ASSUMED. Terms that are not listed are Derive's.
@@ -70,9 +74,9 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
               instances:
                 underlying:
                   kind: gbm-market
-                  spot: {{ExactDollars(files.Market.Spot)}}
-                  volatility: {{Percent(Math.Round(files.Volatility, 3))}}/yr  # the quote nearest to 30 days
-                  assetClass: {{(files.IsMajor ? "major" : "long-tail")}}  # ASSUMED
+                  spot: {{spot}}
+                  volatility: {{volatility}}/yr  # the quote nearest to 30 days
+                  assetClass: {{assetClass}}  # ASSUMED
                 venue: {kind: aggregator-venue, market: underlying, {{venueDepth}}
                 feed: {kind: push-feed, market: underlying, heartbeat: 3s, latency: 1s}  # ASSUMED
                 surface: {kind: volatility-surface, market: underlying, interval: 1m, quotes: {{files.Quotes}}}
@@ -114,7 +118,6 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
         return $$"""
             objectives:
               margin: minimise exchange.requiredMargin.mean
-              loss: {report: exchange.badDebt.es95}
             limits:
               - exchange.badDebt.p95 < {{Fund}}  # ASSUMED: the initial insurance fund{{liquidatable}}
 

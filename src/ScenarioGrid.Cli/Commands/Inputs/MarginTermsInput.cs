@@ -55,9 +55,14 @@ internal sealed class MarginTermsInput
 
         double[] today = [.. Kind.Parameters.Select(parameter => parameter.Default)];
         var stated = Apply(Margin.Name, parsed.GetValue(Margin) ?? [], today);
-        today[Kind.IndexOf("perpetualAddOn")] = ToParameters(today).GetPerpetualAddOn();
         double[] proposed = [.. today];
         var changed = Apply("--change", changes, proposed);
+        foreach (var values in new[] { today, proposed })
+        {
+            // An add-on that is not stated is that of each configuration's own model.
+            values[Kind.IndexOf("perpetualAddOn")] = ToParameters(values).GetPerpetualAddOn();
+        }
+
         var unchanged = changed.Where(index => today[index] == proposed[index]).Select(i => Kind.Parameters[i].Name);
         CommonOptions.Require(!unchanged.Any(), $"--change: {unchanged.FirstOrDefault()} already has that value; state "
             + $"today's with {Margin.Name} {unchanged.FirstOrDefault()}=VALUE");

@@ -9,7 +9,7 @@ using ScenarioGrid.Kernel.Options;
 
 namespace ScenarioGrid.Engine.Inputs.DataFormats;
 
-/// <summary>The reader of the file of an options desk or exchange, which has one row per account and contract.</summary>
+/// <summary>The reader of the file of an options desk or exchange, with one row per account and contract.</summary>
 public sealed class DeskReader
 {
     /// <summary>The largest number of rows.</summary>
@@ -39,7 +39,8 @@ public sealed class DeskReader
     /// <summary>The headers of well-known columns that the quotes and the account's value replace.</summary>
     private static readonly string[] Redundant =
     [
-        .. PositionCells.Redundant, "entryPrice", "averagePrice", "collateral", "unrealizedPnl", "liquidationPrice",
+        .. PositionCells.Redundant.Except([MaintenanceMargin.Name]),
+        "entryPrice", "averagePrice", "collateral", "unrealizedPnl", "liquidationPrice",
     ];
 
     private readonly ColumnFile _file;

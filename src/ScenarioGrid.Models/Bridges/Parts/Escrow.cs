@@ -546,9 +546,12 @@ public sealed class Escrow(EscrowParameters p) : Part
         RefillUsed[i] = p.Limits.HasBucket ? demand.Requested / Math.Max(p.Limits.BucketRate * tick.Seconds, 1e-9) : 0;
         Held[i] = Large.Sum[i];
         Queue[i] = demand.Queue + Held[i] + Senders.SentExcess[i];
-        Delay[i] = waits.Delay;
-        DelayMax[i] = waits.LongestDelay;
-        LivenessCost[i] += waits.Cost;
+
+        // Value beyond the claims waits for deposits. Like any stoppage of unknown length, it counts by its age.
+        var excessAge = Senders.FollowExcess(tick, i);
+        Delay[i] = waits.Delay + excessAge;
+        DelayMax[i] = Vec.Max(waits.LongestDelay, Vec.Where(excessAge > 0, Delay[i]));
+        LivenessCost[i] += waits.Cost + Senders.SentExcess[i] * (tick.Years * p.CapitalCost);
     }
 
     /// <summary>Discards the refill that came too early for recorded transfers. Returns their longest wait.</summary>

@@ -27,6 +27,9 @@ public sealed class Senders : Part
     /// <summary>Senders' value that exceeds the claims on the bridge, and waits for new deposits.</summary>
     public Lane<Usd> SentExcess { get; } = Lane.State<Usd>();
 
+    /// <summary>Time for which there has been such an excess.</summary>
+    public Lane<Second> ExcessAge { get; } = Lane.State<Second>();
+
     /// <summary>Share of the senders' waiting value that the bridge released in this tick.</summary>
     [Bounds(0, 1)] public Lane<Fraction> ReleasedShare { get; } = Lane.Output<Fraction>();
 
@@ -44,6 +47,10 @@ public sealed class Senders : Part
         SentExcess[i] = offered - admitted;
         return admitted;
     }
+
+    /// <summary>Returns how long value has waited for new deposits. Call it once in every tick.</summary>
+    public Vec FollowExcess(in Tick tick, int i) =>
+        ExcessAge[i] = Vec.Where(SentExcess[i] > 0, ExcessAge[i] + tick.Seconds);
 
     /// <summary>Follows the senders' value through a tick, and publishes what they receive.</summary>
     /// <param name="i">The vector of paths.</param>

@@ -15,6 +15,9 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
 {
     private readonly bool _hasCaps = HasCaps(book);
 
+    private readonly double[] _statedCaps =
+        [.. book.Terms.Select((_, asset) => book.Reserves.GetStatedTerms(asset).SupplyCap)];
+
     /// <summary>Amount of each asset that is supplied. It is only tracked if an asset has a cap.</summary>
     public Lane<Usd> AssetSupplied { get; } = Lane.State<Usd>(0, HasCaps(book) ? book.Terms.Length : 1);
 
@@ -37,7 +40,7 @@ internal sealed class AssetCaps(FactorBook book, Caps caps) : Part
 
     /// <summary>Returns the amount by which an asset is below its cap. It can be negative or infinite.</summary>
     public Vec GetRoom(int asset, int i) => book.Terms[asset].SupplyCap is < Quantity.None and var cap
-        ? cap * caps.SupplyCapMultiple[i] - AssetSupplied[asset, i]
+        ? Caps.Scale(cap, _statedCaps[asset], caps.SupplyCapMultiple[i]) - AssetSupplied[asset, i]
         : double.PositiveInfinity;
 
     /// <summary>Limits the multiple of a row's initial collateral that is added to what fits the caps.</summary>

@@ -137,7 +137,8 @@ internal sealed class AssetReserves(
         }
 
         var listed = Vec.Max(AssetDebt[reserve.Asset, i] - reserve.UnlistedDebt * DebtIndex[reserve.Asset, i], 0);
-        return Vec.Clamp(reserve.BorrowCap * caps.BorrowCapMultiple[i] - listed, 0, cash);
+        var cap = Caps.Scale(reserve.BorrowCap, reserve.StatedBorrowCap, caps.BorrowCapMultiple[i]);
+        return Vec.Clamp(cap - listed, 0, cash);
     }
 
     /// <summary>Returns the debt that pays interest, including bad debt that the protocol retains.</summary>

@@ -54,6 +54,12 @@ public sealed class Caps(Caps.Parameters p) : Part
         /// </summary>
         public bool FillBorrowCap { get; init; }
 
+        /// <summary>The supply cap before <see cref="StartingLoans"/> moved it, or null if it has not.</summary>
+        internal double? StatedSupplyCap { get; init; }
+
+        /// <summary>The borrow cap before <see cref="StartingLoans"/> moved it, or null if it has not.</summary>
+        internal double? StatedBorrowCap { get; init; }
+
         internal bool IsFilled => FillSupplyCap || FillBorrowCap;
 
         /// <summary>True if borrowers cannot add collateral, because the supply cap is full.</summary>
@@ -80,12 +86,21 @@ public sealed class Caps(Caps.Parameters p) : Part
     /// </summary>
     public Vec GetLendable(Vec cash, Vec debt, int i) => p.BorrowCap.IsNone
         ? cash
-        : Vec.Min(cash, Vec.Max(p.BorrowCap * BorrowCapMultiple[i] - debt, 0));
+        : Vec.Min(cash, Vec.Max(Scale(p.BorrowCap, p.StatedBorrowCap, BorrowCapMultiple[i]) - debt, 0));
 
     /// <summary>Returns the tokens that can be pledged in addition, given their market price at the start.</summary>
     public Vec GetSupplyRoom(Vec pledgedTokens, Vec startPrice, int i) => p.SupplyCap.IsNone
         ? Unlimited
-        : Vec.Clamp(p.SupplyCap * SupplyCapMultiple[i] / startPrice - pledgedTokens, 0, Unlimited);
+        : Vec.Clamp(
+            Scale(p.SupplyCap, p.StatedSupplyCap, SupplyCapMultiple[i]) / startPrice - pledgedTokens, 0, Unlimited);
+
+    /// <summary>Returns a simulated cap after the protocol's cap has been multiplied.</summary>
+    /// <remarks>
+    /// The simulated cap adds the accounts that fill it and subtracts those that the book does not list. A cut removes
+    /// a share of the protocol's cap, and none of these amounts. A closed reserve stays closed.
+    /// </remarks>
+    internal static Vec Scale(double simulated, double? stated, Vec multiple) =>
+        simulated > 0 ? simulated + (stated ?? simulated) * (multiple - 1) : 0;
 
     /// <summary>Publishes the remaining capacity under both caps.</summary>
     /// <param name="pledgedTokens">All collateral, in tokens.</param>

@@ -43,6 +43,12 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// </summary>
     public bool MintsBorrowedToken { get; init; }
 
+    /// <summary>
+    /// Ratio of all collateral to all debt below which no new loan may take the protocol, or 0. A loan that has this
+    /// ratio itself is always allowed.
+    /// </summary>
+    public double MinTotalRatio { get; init; }
+
     /// <summary>Order in which keepers take liquidatable accounts.</summary>
     public KeeperPriority KeeperPriority { get; init; } = KeeperPriority.Weakest;
 

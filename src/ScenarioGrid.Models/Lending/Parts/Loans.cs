@@ -42,6 +42,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
 
     private const int KeeperDraw = 0;
 
+    /// <summary>A share that exceeds the rounding error of a sum of loans.</summary>
+    private const double RoundingError = 1e-12;
+
     // Values of Position.Number.
     private const int AttackerNumber = 1;
     private const int FirstCohortNumber = 2;
@@ -187,7 +190,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Liquidators.KeeperBidding.Start(i);
         Debt[i] = _p.Borrowers.Debt;
         CollateralMeasures.PublishValue(Borrowers.Collateral[i] * InitialPrice[i], Debt[i], i);
-        BorrowLimit[i] = _rules.LoanToValue / (1 + LoanFee[i]);
+        BorrowLimit[i] = GetOfferedLtv(i) / (1 + LoanFee[i]);
         CapitalEfficiency[i] = BorrowLimit[i];
         Caps.Publish(TotalCollateral(i), InitialPrice[i], LendableToAttackers(i) * DebtUnitPrice(i), i);
     }
@@ -364,11 +367,35 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
 
         // An attacker can open a new account, so earlier debt does not reduce the loan against new collateral.
         var headroom = AttackerCollateral[i] * price * _rules.LoanToValue - AttackerDebt[i];
-        var maxLoan = Vec.Max(headroom, BaseIn[i] * price * _rules.LoanToValue) / debtPerUnitLent;
+        var maxDebt = Vec.Max(headroom, BaseIn[i] * price * _rules.LoanToValue);
+        if (_rules.MinTotalRatio > 0)
+        {
+            var ownRatioLimit = BaseIn[i] * price / _rules.MinTotalRatio;
+            maxDebt = Vec.Min(maxDebt, Vec.Max(GetTotalHeadroom(price, i), ownRatioLimit));
+        }
+
+        // Rounding must not make a loan at the liquidation threshold liquidatable.
+        var maxLoan = maxDebt * (_rules.LoanToValue < _rules.Threshold ? 1 : 1 - RoundingError) / debtPerUnitLent;
         var wanted = Vec.Min(AttackDebt[i] / DebtUnitPrice(i), Vec.Min(maxLoan, LendableToAttackers(i)));
         var lent = Vec.Where(IsOpen(i), Vec.Max(wanted, 0));
         AttackerDebt[i] += lent * debtPerUnitLent;
         PayAttackers(lent, DebtUnitPrice(i), i);
+    }
+
+    /// <summary>Returns the further debt at which the protocol reaches its lowest total ratio.</summary>
+    private Vec GetTotalHeadroom(Vec price, int i) => TotalCollateral(i) * price / _rules.MinTotalRatio - TotalDebt(i);
+
+    /// <summary>Returns the LTV of a new loan, which is lower once the protocol is at its lowest total ratio.</summary>
+    private Vec GetOfferedLtv(int i)
+    {
+        if (_rules.MinTotalRatio == 0)
+        {
+            return _rules.LoanToValue;
+        }
+
+        // Loans that use up the headroom leave a remainder, because they are rounded down.
+        var hasHeadroom = GetTotalHeadroom(Price(i), i) > 10 * RoundingError * TotalDebt(i);
+        return Vec.Select(hasHeadroom, _rules.LoanToValue, 1 / _rules.MinTotalRatio);
     }
 
     /// <summary>Returns the prices and limits that borrowers face.</summary>
@@ -569,7 +596,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
-        BorrowLimit[i] = Vec.Where(IsOpen(i) & !IsLendingSuspended, _rules.LoanToValue / (1 + LoanFee[i]));
+        BorrowLimit[i] = Vec.Where(IsOpen(i) & !IsLendingSuspended, GetOfferedLtv(i) / (1 + LoanFee[i]));
         CapitalEfficiency[i] = BorrowLimit[i];
         var marketPrice = MarketPrice(i);
         var purchasePrice = Vec.Min(Liquidators.Sales.Spot[i], marketPrice);

@@ -57,6 +57,9 @@ internal sealed class ReserveList
     /// <summary>Returns true if the campaign's terms allow new loans of an asset in some mode.</summary>
     public bool IsOffered(int asset) => IsLent(Configured, asset) && Configured.IsLent(asset);
 
+    /// <summary>Returns the terms of an asset before its caps are filled.</summary>
+    public AssetTerms GetStatedTerms(int asset) => AssetTerms.Read(_file.All[asset].Asset, _stated.AssetSettings);
+
     /// <summary>Returns the reserve of each asset.</summary>
     /// <param name="book">The simulated accounts.</param>
     /// <param name="rules">The lender's rules.</param>
@@ -86,6 +89,7 @@ internal sealed class ReserveList
                 UnlistedDebt = unlisted,
                 Collateral = collateral,
                 BorrowCap = IsOffered(index) ? cap : 0,
+                StatedBorrowCap = GetStatedTerms(index).BorrowCap,
                 IsLent = isLent,
                 HoldsCollateral = holdsCollateral,
                 IsFrozen = asset.IsFrozen,

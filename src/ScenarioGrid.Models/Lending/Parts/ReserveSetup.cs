@@ -24,6 +24,9 @@ internal sealed record ReserveSetup(int Asset, int Factor, LoanRules Rules)
     /// <summary>The most that the simulated accounts may owe. It may be infinite.</summary>
     public double BorrowCap { get; init; }
 
+    /// <summary>The protocol's cap on the loans of all accounts, to which a cut applies.</summary>
+    public double StatedBorrowCap { get; init; }
+
     /// <summary>True if the asset has loans or is offered for them. Only then does it count in the totals.</summary>
     public bool IsLent { get; init; }
 

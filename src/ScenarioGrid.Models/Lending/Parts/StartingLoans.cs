@@ -84,6 +84,8 @@ internal static class StartingLoans
         {
             SupplyCap = new(Shift(loans.Caps.SupplyCap, supplyShift)),
             BorrowCap = new(Shift(loans.Caps.BorrowCap, debtShift)),
+            StatedSupplyCap = loans.Caps.StatedSupplyCap ?? loans.Caps.SupplyCap,
+            StatedBorrowCap = loans.Caps.StatedBorrowCap ?? loans.Caps.BorrowCap,
         };
         var borrowers = loans.Borrowers with { Debt = new(loans.Borrowers.Debt * (1 + growth)) };
         return loans with { Borrowers = borrowers, Caps = caps };

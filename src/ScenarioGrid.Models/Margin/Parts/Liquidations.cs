@@ -335,9 +335,7 @@ public sealed class Liquidations(
     /// Offers a leg to the venue, and the backstop vault what the venue cannot absorb. It leaves to auto-deleveraging
     /// the part whose loss the funds cannot pay. The rest of a bankrupt leg that the vault cannot take is stranded.
     /// </summary>
-    /// <returns>The tokens to order, to deleverage, and to close at the funds' expense.</returns>
-    private (Vec Ordered, Vec Deleveraged, Vec Stranded) CloseLeg(
-        int leg, in LiquidityLadder ladder, Vec earlierOrders, ref Pass pass, int i)
+    private Closing CloseLeg(int leg, in LiquidityLadder ladder, Vec earlierOrders, ref Pass pass, int i)
     {
         var (factor, isLong, _) = accounts.Legs[leg];
         ref readonly var state = ref _rows[accounts.Legs[leg].Row];
@@ -384,7 +382,7 @@ public sealed class Liquidations(
         pass.Closed += ordered + deleveraged + stranded;
         pass.Late += late * accounts.MarketPrices.Gross[factor];
         pass.AwaitsVenue |= canTrade & (late > 0);
-        return (ordered, deleveraged, stranded);
+        return new(ordered, deleveraged, stranded);
     }
 
     /// <summary>Records an order, and the effect that its fill will have on the row's equity and the fund.</summary>
@@ -470,4 +468,7 @@ public sealed class Liquidations(
         /// <summary>Market value of the liquidatable positions that remain open.</summary>
         public Vec Late;
     }
+
+    /// <summary>The tokens of a leg to order, to deleverage, and to close at the funds' expense.</summary>
+    private readonly record struct Closing(Vec Ordered, Vec Deleveraged, Vec Stranded);
 }

@@ -8,9 +8,6 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// <remarks>Everything is computed at the file's prices, so it is the same on all paths.</remarks>
 internal sealed class OpeningAccounts
 {
-    /// <summary>Relative price move by which an account counts as long or short (assumed).</summary>
-    private const double SideMove = 0.2;
-
     private static readonly ConfigurationCache<OptionDesk, OpeningAccounts> Cache = new();
 
     private readonly OptionDesk _desk;
@@ -22,12 +19,13 @@ internal sealed class OpeningAccounts
         _desk = desk;
         _margins = AccountMargins.Compute(desk, terms);
         var marginsToday = today == terms ? _margins : AccountMargins.Compute(desk, today);
+        var isRanked = response.WithdrawingAccounts > 0;
         var accounts = desk.Accounts.Select((account, index) => new OpeningEquity.Account(
-            account.Equity,
-            account.Holdings.Notional,
-            IsLong: response.WithdrawingAccounts > 0 && LosesMoreInFall(account.Holdings),
-            marginsToday[index].Initial,
-            _margins[index].Initial));
+            account.Equity, account.Holdings.Notional, marginsToday[index].Initial, _margins[index].Initial)
+        {
+            LossInFall = isRanked ? GetLoss(account.Holdings, -OpeningEquity.RankingMove) : 0,
+            LossInRally = isRanked ? GetLoss(account.Holdings, OpeningEquity.RankingMove) : 0,
+        });
         Equities = OpeningEquity.Compute([.. accounts], response);
         RequiredMargin = _margins.Sum(margin => margin.Initial);
         LowersMargin = _margins.Zip(marginsToday).Any(pair => pair.First.Initial < pair.Second.Initial);
@@ -73,10 +71,8 @@ internal sealed class OpeningAccounts
         terms.CollateralHaircut, terms.StandardInitialMargin, terms.StandardMaintenanceMargin,
     ];
 
-    /// <summary>Finds an account's side by a large move, because a hedged seller of options has no delta.</summary>
-    private static bool LosesMoreInFall(DeskHoldings holdings) =>
-        DeskValuation.ComputeValue(holdings.Move(-SideMove, 0))
-        < DeskValuation.ComputeValue(holdings.Move(SideMove, 0));
+    private static double GetLoss(DeskHoldings holdings, double move) =>
+        DeskValuation.ComputeValue(holdings) - DeskValuation.ComputeValue(holdings.Move(move, 0));
 
     private bool IsLiquidatable(int account) => _desk.Accounts[account].Equity < _margins[account].Maintenance;
 

@@ -126,13 +126,19 @@ internal sealed class OpeningBook
         static double GetMargin(MarginBook book, MarginAccount account) =>
             account.Positions.Sum(held => book.Markets[held.Market].GetInitialMargin(book.GetValue(held)));
 
-        var accounts = terms.Accounts.Select(account => new OpeningEquity.Account(
-            account.Equity,
-            account.Positions.Sum(terms.GetValue),
-            IsLong: account.Positions.Sum(held => held.Size * terms.Markets[held.Market].MarkPrice) > 0,
-            GetMargin(today, account),
-            GetMargin(terms, account)));
-        var equities = OpeningEquity.Compute([.. accounts], p.Opening);
+        OpeningEquity.Account Describe(MarginAccount account)
+        {
+            // Different markets can move apart, so all positions count towards the side of the net position.
+            var value = account.Positions.Sum(terms.GetValue);
+            var isLong = account.Positions.Sum(held => held.Size * terms.Markets[held.Market].MarkPrice) > 0;
+            return new(account.Equity, value, GetMargin(today, account), GetMargin(terms, account))
+            {
+                LossInFall = isLong ? OpeningEquity.RankingMove * value : 0,
+                LossInRally = isLong ? 0 : OpeningEquity.RankingMove * value,
+            };
+        }
+
+        var equities = OpeningEquity.Compute([.. terms.Accounts.Select(Describe)], p.Opening);
         return terms with { Accounts = [.. terms.Accounts.Select((a, index) => a with { Equity = equities[index] })] };
     }
 

@@ -11,7 +11,8 @@ public sealed record OpeningEquityParameters : PartParameters
 
     /// <summary>
     /// Number of the largest accounts on each side that withdraw all that they may before the start. Clearing houses
-    /// test their fund against the default of two. A generated cohort counts as one account.
+    /// test their fund against the default of two. The largest are those whose loss in a move of 50 % exceeds today's
+    /// initial margin by most. A generated cohort counts as one account.
     /// </summary>
     [Bounds(0, 1000, IsInteger = true)] public Quantity<Count> WithdrawingAccounts { get; init; } = new(0);
 
@@ -31,27 +32,38 @@ public sealed record OpeningEquityParameters : PartParameters
 /// <remarks>The equations are those of the kind perpetual-margin.</remarks>
 internal static class OpeningEquity
 {
+    /// <summary>The price move by which the accounts are ranked (assumed).</summary>
+    public const double RankingMove = 0.5;
+
     /// <summary>Returns the equity of each account at the start.</summary>
     public static double[] Compute(IReadOnlyList<Account> accounts, OpeningEquityParameters p)
     {
         double[] equities = [.. accounts.Select(account => p.TradersAdapt ? Adapt(account) : account.Equity)];
-        foreach (var side in accounts.Index().GroupBy(account => account.Item.IsLong))
+        var count = (int)p.WithdrawingAccounts;
+        var largest = Rank(accounts, account => account.LossInFall).Take(count)
+            .Union(Rank(accounts, account => account.LossInRally).Take(count));
+        foreach (var index in largest)
         {
-            // Among accounts of one size, the one that can withdraw most is the worst case.
-            var bySize = side.OrderByDescending(account => (account.Item.MarginToday, account.Item.Equity));
-            foreach (var (index, account) in bySize.Take((int)p.WithdrawingAccounts))
-            {
-                var required = Math.Max(account.Margin, p.WithdrawalMargin * account.Value);
-                equities[index] = Math.Min(equities[index], required);
-            }
+            var required = Math.Max(accounts[index].Margin, p.WithdrawalMargin * accounts[index].Value);
+            equities[index] = Math.Min(equities[index], required);
         }
 
         return equities;
     }
 
+    /// <summary>Ranks the accounts that lose in a move by the loss that today's margin does not cover.</summary>
+    /// <remarks>
+    /// The margin alone would favour buyers of options, who cannot default. Among equal accounts, the one that can
+    /// withdraw most is the worst case.
+    /// </remarks>
+    private static IEnumerable<int> Rank(IReadOnlyList<Account> accounts, Func<Account, double> getLoss) =>
+        accounts.Index().Where(account => getLoss(account.Item) > 0)
+            .OrderByDescending(account => (getLoss(account.Item) - account.Item.MarginToday, account.Item.Equity))
+            .Select(account => account.Index);
+
     private static double Adapt(Account account)
     {
-        var (equity, _, _, today, margin) = account;
+        var (equity, _, today, margin) = account;
         if (equity <= 0 || margin == today)
         {
             return equity;
@@ -63,8 +75,14 @@ internal static class OpeningEquity
     /// <summary>An account as it is today. All amounts are in dollars.</summary>
     /// <param name="Equity">Its equity.</param>
     /// <param name="Value">The value of its positions, long and short together.</param>
-    /// <param name="IsLong">True if it loses in a fall, and false if it loses in a rally.</param>
     /// <param name="MarginToday">Its initial margin under today's terms.</param>
     /// <param name="Margin">Its initial margin under the simulated terms.</param>
-    public readonly record struct Account(double Equity, double Value, bool IsLong, double MarginToday, double Margin);
+    public readonly record struct Account(double Equity, double Value, double MarginToday, double Margin)
+    {
+        /// <summary>Its loss in a fall by <see cref="RankingMove"/>.</summary>
+        public double LossInFall { get; init; }
+
+        /// <summary>Its loss in a rally of that size.</summary>
+        public double LossInRally { get; init; }
+    }
 }

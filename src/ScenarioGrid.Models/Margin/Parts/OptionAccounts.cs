@@ -189,6 +189,22 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         Revalue(i, book);
     }
 
+    /// <summary>Settles at the oracle price the dated futures that expire in a tick.</summary>
+    public void SettleFutures(in Tick tick, int i)
+    {
+        foreach (var (kind, size, seconds) in traders.DatedFutures)
+        {
+            if (seconds <= tick.End && (tick.IsFirst || seconds > tick.Start))
+            {
+                // Only a file has dated futures, and each of its accounts is a kind of its own.
+                var paid = Share[kind, i] * size * TokensPerInitialDollar[i] * OraclePrice[i];
+                Perpetuals[kind, i] -= size;
+                Balance[kind, i] += paid;
+                CounterpartyBalance[i] -= paid;
+            }
+        }
+    }
+
     /// <summary>Publishes the current value of the insurance fund.</summary>
     public void PublishFund(int i) => InsuranceFund[i] = Waterfall.Fund[i] + FundTokens[i] * MarketPrice(i);
 

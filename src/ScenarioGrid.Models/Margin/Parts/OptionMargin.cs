@@ -44,8 +44,8 @@ public sealed record OptionMarginParameters : PartParameters, IConstrainedParame
     public MarginModel MarginModel { get; init; } = MarginModel.Derive;
 
     /// <summary>
-    /// Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %). It does not affect accounts
-    /// with the standard margin, which are by default those without options.
+    /// Largest price move among the regular scenarios of a grid (Deribit 16 %, Derive 18 %). It does not affect
+    /// accounts with the standard margin, which are by default those without options.
     /// </summary>
     [Sourced("Derive")] [RiskTerm(Looser.Lower, UsedIf = nameof(OpeningEquityParameters.TradersAdapt))]
     [Bounds(0.01, 0.45)] public Quantity<Fraction> PriceRange { get; init; } = new(0.18);
@@ -91,8 +91,11 @@ public sealed record OptionMarginParameters : PartParameters, IConstrainedParame
     [Bounds(0.01, 5)] public Quantity<Fraction> LiquidationBuffer { get; init; } = new(0.15);
 
     /// <summary>Returns the add-on on perpetuals, which by default depends on the model.</summary>
-    public double GetPerpetualAddOn() =>
-        PerpetualAddOn.IsNone ? (MarginModel == MarginModel.Derive ? DeriveAddOn : GridAddOn) : PerpetualAddOn;
+    public double GetPerpetualAddOn()
+    {
+        var modelsOwn = MarginModel == MarginModel.Derive ? DeriveAddOn : GridAddOn;
+        return PerpetualAddOn.IsNone ? modelsOwn : PerpetualAddOn;
+    }
 
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check()

@@ -113,6 +113,7 @@ public sealed class OptionTraders
         var chain = ListedChain.Get(file);
         Options = [.. file.Accounts.Select(account => chain.GetHoldings(account.Holdings, factor: chain.Spot))];
         Perpetuals = [.. file.Accounts.Select(account => account.Holdings.Perpetuals * chain.Spot)];
+        DatedFutures = [.. file.Accounts.SelectMany(ListDatedFutures)];
         Hedger = -1;
         _hasPortfolioMargin = [.. file.Accounts.Select(account => account.HasPortfolioMargin)];
         _sizes = [.. file.Accounts.Select(account => account.Holdings.Notional)];
@@ -123,6 +124,9 @@ public sealed class OptionTraders
 
     /// <summary>Perpetual position of each kind of trader, excluding the market makers' hedge.</summary>
     public double[] Perpetuals { get; }
+
+    /// <summary>The parts of <see cref="Perpetuals"/> that expire.</summary>
+    public DatedFuture[] DatedFutures { get; } = [];
 
     /// <summary>Index of the kind of trader whose accounts hold the market makers' hedge, or -1.</summary>
     public int Hedger { get; }
@@ -147,6 +151,12 @@ public sealed class OptionTraders
     /// <summary>Returns the initial notional value of an account.</summary>
     public double Size(int kind) => _sizes[kind];
 
+    private static IEnumerable<DatedFuture> ListDatedFutures(OptionAccount account, int kind) =>
+        from future in account.Holdings.Futures
+        where future.Years is not null
+        select new DatedFuture(
+            kind, future.Size * account.Holdings.Spot, future.Years.GetValueOrDefault() * Tick.SecondsPerYear);
+
     /// <summary>Returns the position-weighted sum of a per-contract quantity over some holdings.</summary>
     public static Vec Sum(ReadOnlySpan<Holding> held, Lane perContract, int i)
     {
@@ -158,4 +168,7 @@ public sealed class OptionTraders
 
         return sum;
     }
+
+    /// <summary>A kind of trader's position in a future, with the seconds until it expires.</summary>
+    public readonly record struct DatedFuture(int Kind, double Size, double Seconds);
 }

@@ -26,7 +26,7 @@ public sealed record TodayTerms : PartParameters
     [DefaultsToBaseValue("maintenanceFactor", AppliesWithData = true, IsHidden = true)]
     public Quantity<Fraction> BookMaintenanceFactor { get; init; } = new(Unset);
 
-    /// <summary>Today's perpetualAddOn.</summary>
+    /// <summary>Today's perpetualAddOn, where none is the add-on of today's model.</summary>
     [Bounds(Unset, 10, AllowsNone = true)]
     [DefaultsToBaseValue("perpetualAddOn", AppliesWithData = true, IsHidden = true)]
     public Quantity<Fraction> BookPerpetualAddOn { get; init; } = new(Unset);

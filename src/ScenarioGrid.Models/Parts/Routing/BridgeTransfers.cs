@@ -27,6 +27,9 @@ public sealed class BridgeTransfers(double ownDelay) : Part
     /// <summary>Time that the bridge takes apart from its queue, or -1 without a bridge.</summary>
     public Lane<Second> BridgeTransitTime { get; } = Lane.Input<Second>("bridge.transitTime", fallback: -1);
 
+    /// <summary>True once the bridge has begun a pause that never ends.</summary>
+    public FlagLane BridgeIsClosed { get; } = FlagLane.Input("bridge.isClosed?", fallback: false);
+
     /// <summary>Value that the bridge has not released.</summary>
     public Lane<Usd> AtBridge { get; } = Lane.State<Usd>();
 

@@ -128,6 +128,40 @@ public sealed class MarginChangeTests : IDisposable
         Assert.Equal(stated != 1300, messages.Contains("maintenanceMargin", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_change_of_the_model_brings_its_own_add_on()
+    {
+        var changed = await ComputeExposureAsync(Accounts, "--change", "marginModel=grid-35");
+        var stated = await ComputeExposureAsync(Accounts, "--margin", "grid-35");
+
+        Assert.Equal(stated.GetProperty("accounts").GetRawText(), changed.GetProperty("accounts").GetRawText());
+    }
+
+    /// <summary>A hedge of 20M USD with 1.5M of equity meets a gap of 20 % a day later.</summary>
+    [Theory]
+    [InlineData("ETH-2JAN26", 2e6, 3e6)]
+    [InlineData("ETH-31JAN26", 0, 1)]
+    public async Task A_dated_future_hedges_only_until_it_expires(string future, double low, double high)
+    {
+        var file = Write("hedge.csv", $"""
+            {Header}
+            hedged,ETH-PERP,10000,2000,1500000
+            hedged,{future},-10000,2000,1500000
+            buyer,ETH-20260131-1700-P,10,,15000
+            """);
+        (await InitAsync(file, "--margin", "derive", "--depth", "ETH=10B")).Expect(ExitCode.Ok);
+        string[] settings =
+        [
+            "draft=false", "scenario.horizon=25h", "gap.at=24.1h", "exchange.withdrawingAccounts=0",
+            "underlying.volatility=1 %/yr", "exchange.riskInterval=1d", "paths=8",
+        ];
+
+        var campaign = _folder.Path + "/campaign/campaign.yaml";
+        var run = await RunAsync(campaign, [.. settings.SelectMany(setting => new[] { "--set", setting })]);
+
+        Assert.InRange(Read(run, "exchange.badDebt.p95"), low, high);
+    }
+
     [Theory]
     [InlineData("priceRange=18%", "already has that value")]
     [InlineData("priceRange=0.15", "write a value from 1% to 45%")]

@@ -14,7 +14,7 @@ public class OpeningEquityTests
     public void An_adapting_trader_uses_a_lower_margin_and_meets_a_higher_one(
         double equity, double margin, double expected)
     {
-        OpeningEquity.Account[] accounts = [new(equity, 1000, IsLong: true, MarginToday: 100, margin)];
+        OpeningEquity.Account[] accounts = [new(equity, 1000, MarginToday: 100, margin)];
 
         Assert.Equal([expected], OpeningEquity.Compute(accounts, new() { TradersAdapt = true }));
         Assert.Equal([equity], OpeningEquity.Compute(accounts, new()));
@@ -27,11 +27,16 @@ public class OpeningEquityTests
     public void Only_the_largest_account_of_each_side_withdraws(double withdrawalMargin, double kept)
     {
         OpeningEquity.Account[] accounts =
-            [new(300, 500, true, 50, 50), new(300, 1000, true, 100, 100), new(300, 1000, false, 100, 100)];
+        [
+            new(300, 500, 50, 50) { LossInFall = 250 },
+            new(300, 1000, 100, 100) { LossInFall = 500 },
+            new(300, 1000, 100, 100) { LossInRally = 500 },
+            new(300, 5000, 200, 200) { LossInFall = 200 }, // A buyer of calls has the most margin, and cannot default.
+        ];
 
         var equities = OpeningEquity.Compute(
             accounts, new() { WithdrawingAccounts = new(1), WithdrawalMargin = new(withdrawalMargin) });
 
-        Assert.Equal([300, kept, kept], equities);
+        Assert.Equal([300, kept, kept, 300], equities);
     }
 }

@@ -128,6 +128,24 @@ public class BridgeSenderScenarioTests
 
         Assert.Equal(5e6, arrived, 1.0);
         Assert.InRange(mean("bridge.queue"), 34.9e6, 35e6);
+        Assert.InRange(mean("bridge.delayMax"), 24 * 3600, 26 * 3600);
+    }
+
+    /// <summary>A theft that a bucket limits closes the bridge. The treasury has ether, but no dollars.</summary>
+    [Theory]
+    [InlineData("none", 1)]
+    [InlineData("1h", 0)]
+    public void A_treasury_cannot_pay_with_ether_behind_a_closed_bridge(string pauseTime, double isInsolvent)
+    {
+        var instances = $$"""
+            {{Surroundings}}
+            bridge: { {{Multisig}}, {{Bucket}}, pauseTime: {{pauseTime}}, detectionTime: 0s, responseTime: 1h}
+            fund: {kind: treasury, router: sea, ownRouter: sea, bridge: bridge, ether: 20M USD, paymentInterval: 1d}
+            """;
+
+        var mean = InlineScenario.Run("3d", "1h", instances, "{at: 0s, shock: key-compromise, target: bridge}");
+
+        Assert.Equal(isInsolvent, mean("fund.isInsolvent"));
     }
 
     [Theory]

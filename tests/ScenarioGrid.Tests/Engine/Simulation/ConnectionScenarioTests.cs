@@ -11,6 +11,16 @@ public class ConnectionScenarioTests
     private const string Outage = "{at: 0s, shock: server-outage, service: rpc, fraction: 100 %, for: 2h}";
     private const string Gateway = "rpc: {kind: service-pool, resolution: mean-field, burstMultiple: 1}";
 
+    private const string Borrow = "{at: 10m, attack: stale-price-borrow, lending: lender, venue: pool}";
+
+    private static readonly string[] StillEther =
+    [
+        "eth: {kind: gbm-market, volatility: 0 %/yr}",
+        "feed: {kind: fixed-price-oracle, market: eth}",
+        "pool: {kind: constant-product-venue, market: eth, liquidity: 100B USD, fee: 0 bps, turnover: 0 /yr, "
+            + "liquiditySpeed: 0 /yr}",
+    ];
+
     private static readonly string[] Ether =
     [
         "eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}",
@@ -172,6 +182,47 @@ public class ConnectionScenarioTests
     [Fact]
     public void A_pegged_token_is_not_sold_at_a_venue_of_another_token() =>
         AssertRejected(CreateText([.. Ether, "coin: {kind: peg-market, venue: pool}"], []), "DIFFERENT_REF");
+
+    /// <summary>The steward cuts the cap from 20M to 14M USD, of which 2M are lent.</summary>
+    [Theory]
+    [InlineData("cdp-lending")]
+    [InlineData("cdp-lending, fillBorrowCap: false")]
+    [InlineData("maker-lending, stabilityFee: 0 %/yr, fillBorrowCap: false")]
+    public void An_attacker_borrows_the_room_that_a_stewards_cut_leaves(string kind)
+    {
+        string[] system =
+        [
+            .. StillEther, "steward: {kind: risk-steward, lenders: [lender], venue: pool}",
+            $"lender: {{kind: {kind}, oracle: feed, router: pool, debt: 2M USD, initialUtilisation: 5 %, "
+                + "borrowCap: 20M USD}",
+        ];
+        const string Error = "{at: 10m, shock: oracle-error, oracle: feed, size: +100 %, for: 9h}";
+        const string Flight = "{at: 1m, shock: liquidity-flight, venue: pool, fraction: 50 %, halfLife: 0 s}";
+
+        Assert.Equal(18e6, Run(system, Error, Borrow)("lender.attackBorrowed"), 1e5);
+        Assert.Equal(12e6, Run(system, Flight, Error, Borrow)("lender.attackBorrowed"), 1e5);
+    }
+
+    /// <summary>
+    /// Loans at 110 % pay after a fall of 25 %, and loans at 150 % do not. With 20M USD of collateral and 10M of debt,
+    /// (20M + 1.1 B) / (10M + B) reaches 1.5 at B = 12.5M. The tokens that are under way add a little.
+    /// </summary>
+    [Theory]
+    [InlineData("1.5", 12e6, 14e6)]
+    [InlineData("1.1", 25e6, 200e6)]
+    public void Liquity_lends_at_its_minimum_ratio_only_until_recovery_mode(string critical, double low, double high)
+    {
+        string[] system =
+        [
+            .. StillEther,
+            "lender: {kind: liquity-lending, oracle: feed, router: pool, debt: 10M USD, cohorts: 2, "
+                + $"minInitialHealthFactor: 1.81, ratioHigh: 2.01, criticalRatio: {critical}}}",
+        ];
+
+        var mean = Run(system, "{at: 5m, shock: price-jump, market: eth, size: -25 %}", Borrow);
+
+        Assert.InRange(mean("lender.attackBorrowed"), low, high);
+    }
 
     private static void AssertRejected(string text, string mentioned)
     {

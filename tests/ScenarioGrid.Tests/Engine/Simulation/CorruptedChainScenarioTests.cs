@@ -89,6 +89,25 @@ public class CorruptedChainScenarioTests
         Assert.Equal(1248, congested("child.withdrawalDelay") - Run(System)("child.withdrawalDelay"), 60.0);
     }
 
+    [Fact]
+    public void A_thief_who_empties_a_rollup_keeps_what_it_took()
+    {
+        const string Instances = """
+            eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
+            l1: {kind: proof-of-stake-chain}
+            rollup: {kind: optimistic-rollup, chain: l1, fraudRate: 0 /yr, bugRate: 0 /yr, tvl: 60M USD}
+            token: {kind: peg-market, underlying: eth, bridge: rollup, spot: 2000 USD, par: 2000 USD, supply: 30k token}
+            pool: {kind: constant-product-venue, liquidity: 10M USD, market: token}
+            """;
+
+        var mean = InlineScenario.Run("4h", "1m", Instances, "{at: 1h, shock: bug-exploit, target: rollup}",
+            "{name: thief, at: 1h, attack: stolen-funds-sale, target: rollup, market: token, venue: pool, "
+                + "laundering: 0 %}");
+
+        // The pool holds at most 5M USD of cash.
+        Assert.InRange(mean("thief.profit"), 59e6, 66e6);
+    }
+
     private static Func<string, double> Run(string system, params string[] shocks) =>
         InlineScenario.Run("10d", "30m", system, shocks);
 

@@ -65,8 +65,8 @@ public class ServiceLevelScenarioTests
             """);
         Assert.Equal((0, 86_400, 1), (mean("all.level"), mean("all.lost"), mean("all.isDegraded")));
         Assert.Equal(double.PositiveInfinity, mean("all.recoveryTime"));
-        // The halt spreads to two of the three other monitored instances.
-        Assert.Equal(2.0 / 3, mean("all.spread"), 1e-9);
+        // The halt closes the pool, the feed and the lender, which all name the chain.
+        Assert.Equal(1, mean("all.spread"), 1e-9);
     }
 
     [Fact]

@@ -137,9 +137,9 @@ public sealed class PerpetualBookTests : IDisposable
     }
 
     [Theory]
-    [InlineData("20 %", 9500.0)]
+    [InlineData("20 %", 8000 + 2000.0)]
     [InlineData("2 %", 8000 * 1900 / 2300.0 + 750)]
-    public void Traders_adapt_to_a_lower_tier_but_receive_no_equity_under_a_higher_one(string margin, double equity)
+    public void Traders_use_a_lower_tier_and_top_up_to_a_higher_one(string margin, double equity)
     {
         var kind = $"{CrossMargined}, tradersAdapt: true, assets: {{ETH: {{initialMargin: {margin}}}}}";
 
@@ -214,24 +214,23 @@ public sealed class PerpetualBookTests : IDisposable
     }
 
     [Theory]
-    [InlineData(false, 200_000)]
-    [InlineData(true, 0)]
-    public void Raising_the_margin_liquidates_a_loaded_position_at_once_unless_traders_adapt(bool adapt, double value)
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_position_below_a_raised_margin_is_reported_and_is_liquidated_unless_traders_adapt(bool adapt)
     {
         var kind = $"{OneMarket}, tradersAdapt: {(adapt ? "true" : "false")}";
         var campaign = Load(TwoPositions, "", kind, "sweep: {perps.initialMargin: [5 %, 20 %]}")!;
 
         Assert.Equal(0, Run(campaign, cell: 0)("perps.liquidatableAtStart"));
         var raised = Run(campaign, cell: 1);
-        Assert.Equal(value, raised("perps.liquidatableAtStart"));
+        Assert.Equal(200_000, raised("perps.liquidatableAtStart"));
         Assert.Equal(!adapt, raised("perps.liquidated") > 0);
     }
 
     [Theory]
-    [InlineData(false, 0.05, 1000e6)]
-    [InlineData(true, 0.2, 0)]
-    public void A_generated_book_keeps_the_margin_of_the_base_case_unless_traders_adapt(
-        bool adapt, double margin, double liquidatable)
+    [InlineData(false, 0.05)]
+    [InlineData(true, 0.2)]
+    public void A_generated_book_keeps_the_margin_of_the_base_case_unless_traders_adapt(bool adapt, double margin)
     {
         var text = CreateCampaign(
             $"{OneMarket}, leverage: 50, leverageSpread: 0, responsiveShare: 0, "
@@ -241,7 +240,7 @@ public sealed class PerpetualBookTests : IDisposable
         var mean = Run(TestCampaigns.Parse(text), cell: 0);
 
         Assert.Equal(margin, mean("perps.marginPerNotional"), 1e-12);
-        Assert.Equal(liquidatable, mean("perps.liquidatableAtStart"));
+        Assert.Equal(1000e6, mean("perps.liquidatableAtStart"));
     }
 
     [Fact]
