@@ -12,10 +12,10 @@ namespace ScenarioGrid.Bench.Commands;
 /// </summary>
 public static class InstanceCosts
 {
-    public static int Run(string file, int blockPaths)
+    public static int Run(string file, int blockPaths, int paths = 8192)
     {
         var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog, dataFolder: Environment.CurrentDirectory);
-        var plan = new ScenarioPlan(campaign with { Paths = 8192 }, blockPaths);
+        var plan = new ScenarioPlan(campaign with { Paths = paths }, blockPaths);
         var instances = ScenarioFactory.CreateInstances(plan);
         // The extra element in the last dimension holds the time of the whole tick.
         var times = new float[plan.Blocks, campaign.Ticks, instances.Length + 1];

@@ -49,7 +49,7 @@ internal static class OptionAccountCosts
                 - {at: 1h, shock: price-jump, market: eth, size: -25 %, fall: 40m}
 
             """);
-        return InstanceCosts.Run(campaign, BlockPaths);
+        return InstanceCosts.Run(campaign, BlockPaths, paths: 6 * BlockPaths);
     }
 
     private static DateTime GetExpiry(DeskOption option) => Now.AddDays(Math.Round(option.Years * 365));
