@@ -55,6 +55,5 @@ labels:
   exchange.priceRange: Price range of margin scenarios
 objectives:
   margin: minimise exchange.requiredMargin.mean
-  loss: {report: exchange.badDebt.es95}
 limits:
-  - exchange.socialisedLoss.p95 < 1M USD  # REPLACE: the loss beyond the fund that your risk policy tolerates
+  - exchange.badDebt.p95 < 10M USD    # REPLACE: the part of the fund that your risk policy lets one gap take

@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Defences;
 /// bridges       0 while paused or stopped; backing; timeliness
 /// lenders       0 while closed, or while withdrawals are blocked; 1 - haircut
 /// exchanges     0 while closed; 1 - haircut
-/// treasuries    0 while paused
+/// treasuries    0 while paused, or while expenses are unpaid
 /// tokens        price / par; backing
 /// oracles       0 while the price is stale or wrong
 /// venues        0 while closed; depth / (depthNeeded * initial depth)

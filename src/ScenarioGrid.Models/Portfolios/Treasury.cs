@@ -48,6 +48,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     private const double Month = Tick.SecondsPerYear / 12;
     private const double MinPrice = 1e-12;
 
+    /// <summary>Unpaid dollars that count as a rounding error.</summary>
+    private const double Tolerance = 1;
+
     /// <summary>Extra ether that is sold to pay a bill, for the fee, the price impact and a fall (assumed).</summary>
     private const double SaleMargin = 0.02;
 
@@ -198,9 +201,9 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var (arrived, lost) = Transfers.Step(tick, i, Vec.Max(etherProceeds + nativeProceeds - lossWithinTick, 0));
         SaleCost[i] += lost;
         Cash[i] += arrived;
-        OperatingStatus.IsOperating[i] = !Halted.IsOn(i);
 
         Pay(i);
+        OperatingStatus.IsOperating[i] = !Halted.IsOn(i) & (Unpaid[i] <= Tolerance);
         SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
         Sell(tick, i);
         var netReserves = Cash[i] + GetExpectedDollars(i) - Owed[i];
@@ -227,9 +230,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var reachable = Vec.Select(Transfers.BridgeIsClosed[i], Transfers.Travelling[i], GetExpectedDollars(i));
         var uncovered = Owed[i] - reachable;
         Unpaid[i] = Vec.Max(earlierBills, uncovered);
-
-        // The tolerance of one dollar keeps rounding errors from counting as insolvency.
-        IsInsolvent[i] |= uncovered > 1;
+        IsInsolvent[i] |= uncovered > Tolerance;
     }
 
     private void Sell(in Tick tick, int i)

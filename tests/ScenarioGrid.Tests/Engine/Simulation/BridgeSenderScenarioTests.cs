@@ -141,11 +141,13 @@ public class BridgeSenderScenarioTests
             {{Surroundings}}
             bridge: { {{Multisig}}, {{Bucket}}, pauseTime: {{pauseTime}}, detectionTime: 0s, responseTime: 1h}
             fund: {kind: treasury, router: sea, ownRouter: sea, bridge: bridge, ether: 20M USD, paymentInterval: 1d}
+            service: {kind: service-level, parts: [fund]}
             """;
 
         var mean = InlineScenario.Run("3d", "1h", instances, "{at: 0s, shock: key-compromise, target: bridge}");
 
         Assert.Equal(isInsolvent, mean("fund.isInsolvent"));
+        Assert.True(isInsolvent == 0 || mean("service.lost") > 86_400);
     }
 
     [Theory]
