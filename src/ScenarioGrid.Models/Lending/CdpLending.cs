@@ -106,7 +106,7 @@ public enum ToxicRule
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
-public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant
+public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPairLender
 {
     /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>
     internal const int MaxLiquidations = 40;

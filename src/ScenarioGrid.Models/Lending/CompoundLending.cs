@@ -68,7 +68,7 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
     "initialInsuranceFund", "keeperCapital", "policy")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
-public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
+public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant, IPairLender
 {
     private readonly Parameters _p;
 

@@ -86,7 +86,8 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "minimumRatio", "poolShare", "criticalRatio", "poolRefill", "depositorsSell", "feeFloor",
     "gasCompensation", "policy", "keeperLatency")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "redistributed", "recoveryMode")]
-public sealed class LiquityLending(LiquityLending.Parameters p) : Component, IPositionHolder, IDepthClaimant
+public sealed class LiquityLending(LiquityLending.Parameters p)
+    : Component, IPositionHolder, IDepthClaimant, IPairLender
 {
     private const int CoinDraw = Loans.FirstProtocolDraw;
     private const int RedeemDraw = Loans.FirstProtocolDraw + 1;

@@ -58,7 +58,7 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
     "keeperCapital")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "zeroBidShare", "capitalEfficiency")]
-public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder, IDepthClaimant
+public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder, IDepthClaimant, IPairLender
 {
     /// <summary>Largest limit on open auctions, which no book reaches.</summary>
     private const double MaxHole = 1e12;

@@ -57,7 +57,7 @@ internal static class ManipulationRoutes
     }
 
     /// <summary>Returns the oracles that follow a pushed one, directly or through others.</summary>
-    private static List<Follower> ListFollowers(IWiredInstance self)
+    public static List<Follower> ListFollowers(IWiredInstance self)
     {
         List<Follower> found = [new(self, PassThrough: 1)];
         for (var next = 0; next < found.Count; next++)
@@ -100,10 +100,12 @@ internal static class ManipulationRoutes
         }
     }
 
-    private static PositionBook? FindBook(IWiredInstance reader) =>
+    /// <summary>Returns the book of a lender, or null.</summary>
+    public static PositionBook? FindBook(IWiredInstance reader) =>
         (reader.Parameters as IDataDependentParameters)?.GetBook();
 
-    private static bool Prices(IWiredInstance oracle, IWiredInstance lender, BookAsset asset) =>
+    /// <summary>Returns true if a lender with several assets values one of them by an oracle.</summary>
+    public static bool Prices(IWiredInstance oracle, IWiredInstance lender, BookAsset asset) =>
         EconomicRoutes.Names(lender, $"{FactorPricing.OraclesKey}.{asset.Factor}", oracle);
 
     /// <summary>Returns the share of a push that another oracle follows, or 0 for any other reader.</summary>
@@ -193,7 +195,7 @@ internal static class ManipulationRoutes
     }
 
     /// <summary>Returns the losses of a victim, without those that its insurance fund would prevent.</summary>
-    private static IEnumerable<string> ListHarms(IWiredInstance victim, double? takes)
+    public static IEnumerable<string> ListHarms(IWiredInstance victim, double? takes)
     {
         var isInsured = victim.FindValue("initialInsuranceFund") >= takes;
         var prevented = isInsured ? victim.Kind.Ports.SelectMany(port => port.PaidFrom?.Remainders ?? []) : [];
@@ -266,5 +268,5 @@ internal static class ManipulationRoutes
     }
 
     /// <summary>An oracle, and the share of a push that it follows.</summary>
-    private sealed record Follower(IWiredInstance Oracle, double PassThrough);
+    public sealed record Follower(IWiredInstance Oracle, double PassThrough);
 }

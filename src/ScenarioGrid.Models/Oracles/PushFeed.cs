@@ -245,8 +245,12 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         [Bounds(0, 86_400)] public Quantity<Second> GracePeriod { get; init; } = new(0);
 
         /// <inheritdoc/>
-        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
-            self.GetTargets("venues").Count > 0 && Sources.FollowsVenues ? ManipulationRoutes.List(self) : [];
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self)
+        {
+            var canBePushed = self.GetTargets("venues").Count > 0 && Sources.FollowsVenues;
+            var pushes = canBePushed ? ManipulationRoutes.List(self) : [];
+            return pushes.Concat(BandRoutes.List(self, Deviation, Heartbeat));
+        }
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check()

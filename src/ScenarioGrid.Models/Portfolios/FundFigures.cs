@@ -35,13 +35,17 @@ internal sealed class FundFigures
 
     private static readonly Column Trade = new(
         "trade", "Trade", "trade", Usd.Info,
-        "The size of the sale or the purchase. The sign of the tokens gives its direction.",
+        "The size of the sale or the purchase.",
         (plan, token) => Math.Abs(plan.Trades[token]), IsAction: true);
 
-    private static readonly Column Tokens = new(
-        "tokensTraded", "Tokens", "tokens traded", Number.Info,
-        "The tokens that the trade buys or, if negative, sells.",
-        (plan, token) => plan.GetTokensTraded(token), IsAction: true, IsSigned: true);
+    // One signed column would let an upper limit on the trade pass any sale.
+    private static readonly Column Sold = new(
+        "tokensSold", "Sell", "tokens sold", Number.Info, "The tokens that the trade sells.",
+        (plan, token) => plan.Trades[token] < 0 ? -plan.GetTokensTraded(token) : 0, IsAction: true);
+
+    private static readonly Column Bought = new(
+        "tokensBought", "Buy", "tokens bought", Number.Info, "The tokens that the trade buys.",
+        (plan, token) => plan.Trades[token] > 0 ? plan.GetTokensTraded(token) : 0, IsAction: true);
 
     private static readonly Column Cost = new(
         "tradeCost", "Cost", "cost of the trade", Usd.Info,
@@ -71,7 +75,7 @@ internal sealed class FundFigures
     {
         Column[] columns = _holdings is null
             ? [Weight, RiskShare]
-            : [Weight, Target, WeightAfter, RiskShare, RiskShareAfter, Trade, Tokens, Cost, CostShare];
+            : [Weight, Target, WeightAfter, RiskShare, RiskShareAfter, Trade, Sold, Bought, Cost, CostShare];
         List<ExactFigure> figures =
         [
             .. ListAssets().SelectMany(asset => columns.Select(column => Create(column, asset.Name, asset.Venue))),

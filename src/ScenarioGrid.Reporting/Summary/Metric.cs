@@ -106,7 +106,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
             Paths = estimate.Paths,
             Mark = verdict?.Verdict,
             Margin = verdict?.Margin ?? 0,
-            Share = Spec is { IsUpper: true, Limit: > 0 } ? value / Limit : null,
+            Share = Spec is { IsUpper: true, Limit: > 0 } && !(value < 0) ? value / Limit : null,
             Headroom = Spec?.AdverseSign * (Limit - value),
         };
     }

@@ -30,7 +30,7 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
     /// <summary>The comparison of the interval with the limit, or null if it shows nothing.</summary>
     public Verdict? Mark { get; init; }
 
-    /// <summary>The value divided by the limit. It is null unless that is a positive upper limit.</summary>
+    /// <summary>The value divided by a positive upper limit. It is null for other limits, and for a gain.</summary>
     public double? Share { get; init; }
 
     /// <summary>The distance from the limit, which is negative for a breach.</summary>

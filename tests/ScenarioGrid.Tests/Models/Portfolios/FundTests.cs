@@ -67,8 +67,9 @@ public sealed class FundTests : IDisposable
         var simulated = CampaignRun.Means(campaign);
 
         AssertByToken(figures, "trade", token => purchases[token] + sales[token], 1e-3);
-        double GetValueTraded(int token) => purchases[token] - GetCost(token, purchases[token]) - sales[token];
-        AssertByToken(figures, "tokensTraded", token => GetValueTraded(token) / GetPrice(token), 1e-3);
+        double GetValueBought(int token) => purchases[token] - GetCost(token, purchases[token]);
+        AssertByToken(figures, "tokensBought", token => GetValueBought(token) / GetPrice(token), 1e-3);
+        AssertByToken(figures, "tokensSold", token => sales[token] / GetPrice(token), 1e-3);
         AssertByToken(figures, "tradeCost", token => GetCost(token, purchases[token] + sales[token]), 1e-3);
         var total = figures["initialTradingCost"];
         double GetValueAfter(int token) =>
