@@ -122,7 +122,7 @@ public sealed class BacktestCommandTests : IDisposable
         var result = await ConsoleRun.RunAsync([.. CreateArguments(All), .. options]);
 
         var text = result.Expect(ExitCode.Ok).Out.ReplaceLineEndings(" ");
-        Assert.Matches("In the other events, [0-9,]+ USD were predicted and 300,000 USD were liquidated", text);
+        Assert.Matches(@"In the other events, \$[0-9,]+ were predicted and \$300,000 were liquidated", text);
         Assert.Contains("does not validate bad debt", text, StringComparison.Ordinal);
     }
 

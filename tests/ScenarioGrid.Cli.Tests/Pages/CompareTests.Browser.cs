@@ -19,8 +19,8 @@ public partial class CompareTests
 
         var page = await site.OpenAsync("compare?a=first&b=second", width, scheme);
 
-        await Expect(page.Locator("main")).ToContainTextAsync("< 80 USD", new() { UseInnerText = true });
-        await Expect(page.Locator("main")).ToContainTextAsync("< 40 USD", new() { UseInnerText = true });
+        await Expect(page.Locator("main")).ToContainTextAsync("< $80", new() { UseInnerText = true });
+        await Expect(page.Locator("main")).ToContainTextAsync("< $40", new() { UseInnerText = true });
         await Expect(page.Locator(".pair section > p")).ToHaveCountAsync(2);
         await site.AssertHealthyAsync(page, $"compare-{width}-{scheme}");
     }

@@ -156,7 +156,7 @@ public sealed class TemplateTests : IDisposable
         Assert.Matches("Scenario.* falls by 30%", post);
         Assert.Matches("Borrowers never repay", post);
         Assert.Matches("1.2 times as severe", post);
-        Assert.Contains("1M USD of debt", post, StringComparison.Ordinal);
+        Assert.Contains("$1M of debt", post, StringComparison.Ordinal);
         Assert.All([ended.Expect(warns ? ExitCode.LimitViolated : ExitCode.Ok).Out, post], memo =>
         {
             Assert.Equal(warns, memo.Contains("draft: true", StringComparison.Ordinal));

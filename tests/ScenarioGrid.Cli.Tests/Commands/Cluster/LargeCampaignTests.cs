@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
+using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
@@ -68,11 +69,12 @@ public class LargeCampaignTests
         var peak = MeasurePeakMemoryAsync(child);
         var ended = (await child.WaitForExitAsync(TimeSpan.FromMinutes(30))).Expect(ExitCode.Ok);
 
-        Assert.Contains($"big  {grid.Count}/{grid.Count} configurations", ended.Out, StringComparison.Ordinal);
-        Assert.Contains("best maximise eth.price.mean: ", ended.Out, StringComparison.Ordinal);
-        Assert.Contains($" in configuration {grid.Count - 1} (", ended.Out, StringComparison.Ordinal);
-        Assert.Contains(
-            "or report; read the results with: scenariogrid export big", ended.Error, StringComparison.Ordinal);
+        var count = grid.Count.ToString("N0", CultureInfo.InvariantCulture);
+        Assert.Contains($"best of {count} tested", ended.Out, StringComparison.Ordinal);
+        Assert.True(File.Exists(Path.Combine(folder["runs"], "big", "report.html")));
+        var report = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(folder["runs"], "big", "report.json")))!;
+        Assert.Equal(grid.Count, (long)report["counts"]!["done"]!);
+        Assert.Equal(grid.Count - 1, (long)report["recommendation"]!["cell"]!);
         var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));
         Assert.Equal(hash.ToString(), manifest.ResultHash);
         using var stored = await RunFolder.OpenAsync(Path.Combine(folder["runs"], "big"), BuiltInComponents.Catalog);

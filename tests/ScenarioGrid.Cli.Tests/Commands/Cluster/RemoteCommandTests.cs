@@ -29,6 +29,7 @@ public class RemoteCommandTests(SmallRun run)
         await using var cluster = await FakeCluster.StartAsync();
         var campaign = FakeCampaign.Running(small.Submission);
         campaign.AddResults(small.Results.Take(6));
+        campaign.Status = campaign.Status with { Tasks = new(Ready: 5, Running: 1, TaskProgress.Sweep, "s1") };
         cluster.Service.Campaigns["small-01"] = campaign;
         var polls = 0;
         cluster.Service.BeforeCall = call =>

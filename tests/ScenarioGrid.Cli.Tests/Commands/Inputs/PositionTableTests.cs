@@ -129,7 +129,7 @@ public sealed class PositionTableTests : IDisposable
 
         var report = JsonNode.Parse(File.ReadAllText(Path.Combine(run, "report.json")))!;
         Assert.Equal(200e6, (double)report["inputData"]![0]!["figures"]!["debt"]!);
-        Assert.Contains(table.Hash, File.ReadAllText(Path.Combine(run, "report.html")).Split("id=\"memo-data-0\"")[1],
+        Assert.Contains(table.Hash, File.ReadAllText(Path.Combine(run, "report.html")).Split("id=\"block-data-0\"")[1],
             StringComparison.Ordinal);
     }
 

@@ -145,7 +145,7 @@ public sealed class MonitoringCommandTests : IDisposable
 
         await PushAsync("40M", "--chain", "base", "--asset", "WETH", "--quote", "USDC");
         var exposure = (await RunAsync("instance", "exposure", "WETH")).Expect(ExitCode.Ok);
-        Assert.Contains("20M USD", exposure.Out, StringComparison.Ordinal);
+        Assert.Contains("$20M", exposure.Out, StringComparison.Ordinal);
         (await RunAsync([.. init, "weth-*"])).Expect(ExitCode.Ok);
         Directory.Delete(import, recursive: true);
         (await RunAsync("validate", _folder["system/campaign.yaml"])).Expect(ExitCode.Ok);

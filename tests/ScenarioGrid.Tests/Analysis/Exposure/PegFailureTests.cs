@@ -71,8 +71,8 @@ public sealed class PegFailureTests : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData(1, "7 %.* 10 %.* 8.7M USD")]
-    [InlineData(12, "7 %.* 20 %.* 8.7M USD")]
+    [InlineData(1, "7 %.* 10 %.* [$]8.7M")]
+    [InlineData(12, "7 %.* 20 %.* [$]8.7M")]
     public void The_memo_describes_every_peg_and_fits_on_one_screen(int count, string figures)
     {
         string[] factors = [.. Enumerable.Range(0, count).Select(index => $"USD{index}")];

@@ -50,7 +50,7 @@ public class LossesBlockTests
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Create(Limit, Theft)));
 
-        Assert.Matches(@"(?s)Who loses.*lend-1-0.*\s65M\sUSD", text);
+        Assert.Matches(@"(?s)Who loses.*lend-1-0.*\$65M", text);
         Assert.DoesNotMatch(@"165M\sUSD", text);
     }
 
