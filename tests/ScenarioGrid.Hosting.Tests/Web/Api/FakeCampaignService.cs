@@ -14,6 +14,8 @@ public sealed class FakeCampaignService : ICampaignService
     public const string Owner = "alice";
     public const string Text = "campaign: x\nname: \"<b>\"\n";
 
+    private readonly TaskCompletionSource _called = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     private long _done;
 
     /// <summary>The exception that every call throws, or null.</summary>
@@ -21,6 +23,9 @@ public sealed class FakeCampaignService : ICampaignService
 
     /// <summary>A task that every call awaits before it returns.</summary>
     public Task Gate { get; set; } = Task.CompletedTask;
+
+    /// <summary>A task that completes once a call has reached <see cref="Gate"/>.</summary>
+    public Task Called => _called.Task;
 
     /// <summary>The submissions received so far.</summary>
     public ConcurrentQueue<(CampaignSubmission Submission, Caller Caller)> Submissions { get; } = [];
@@ -141,6 +146,7 @@ public sealed class FakeCampaignService : ICampaignService
 
     private async Task BeginCallAsync()
     {
+        _called.TrySetResult();
         await Gate;
         if (Fault is { } error)
         {

@@ -63,6 +63,7 @@ public class AuditLogTests
         await Task.Run(async () =>
         {
             var request = InvokeRouteAsync(server, route, disconnect.Token);
+            await server.Service.Called;
             await disconnect.CancelAsync();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => request);
             Assert.DoesNotContain(" audit: ", server.Log, StringComparison.Ordinal);
