@@ -1,4 +1,3 @@
-using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Kernel.Options;
