@@ -127,7 +127,7 @@ public class GroupDecisionTests
         var memo = WritePost(Run(Uncapped, "presets={proposal: {lend-*.supplyCap: 2x}}", Limit));
 
         var body = memo.Split("<details>")[0];
-        Assert.Matches(@"lend-a.supplyCap . \$40M . \$80M .\n. lend-b.supplyCap . \$80M . \$160M", body);
+        Assert.Matches(@"lend-a.supplyCap . \\\$40M . \\\$80M .\n. lend-b.supplyCap . \\\$80M . \\\$160M", body);
         Assert.Contains("do not change lend-c", body);
         Assert.Contains("debt of lend-a and lend-b is", body);
         Assert.Contains("Applies to lend-a, lend-b, lend-c", memo);

@@ -74,7 +74,9 @@ public class LargeCampaignTests
         Assert.True(File.Exists(Path.Combine(folder["runs"], "big", "report.html")));
         var report = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(folder["runs"], "big", "report.json")))!;
         Assert.Equal(grid.Count, (long)report["counts"]!["done"]!);
-        Assert.Equal(grid.Count - 1, (long)report["recommendation"]!["cell"]!);
+
+        // The objective equals the cell's number, and the decision treats nearly equal objectives as a tie.
+        Assert.InRange((long)report["recommendation"]!["cell"]!, 0.99 * grid.Count, grid.Count);
         var manifest = RunManifest.Read(Path.Combine(folder["runs"], "big", "manifest.json"));
         Assert.Equal(hash.ToString(), manifest.ResultHash);
         using var stored = await RunFolder.OpenAsync(Path.Combine(folder["runs"], "big"), BuiltInComponents.Catalog);
