@@ -10,8 +10,11 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public sealed class CellRunner
 {
-    /// <summary>Number of parts of a time slice. The clock is read after each part.</summary>
+    /// <summary>Number of the largest chunks that fit in a time slice. The clock is read after each chunk.</summary>
     private const int ChunksPerSlice = 16;
+
+    /// <summary>Number of times that the first chunk of a time slice doubles before it has the largest size.</summary>
+    private const int ChunkDoublings = 8;
 
     /// <summary>
     /// Returns the default size of a time slice in path-ticks. It takes about 50 ms, regardless of the number of
@@ -105,9 +108,16 @@ public sealed class CellRunner
     public void RunTimeSlice(TimeProvider time)
     {
         var begin = time.GetTimestamp();
-        for (var chunk = 0; chunk < ChunksPerSlice && time.GetElapsedTime(begin) < MaxTimeSliceDuration; chunk++)
+        var remaining = GetTimeSliceSize(_plan);
+        var largest = Math.Max(remaining / ChunksPerSlice, 1);
+
+        // Chunks start small, because a tick of a large book can take a thousand times as long as a usual one.
+        var chunk = Math.Max(largest >> ChunkDoublings, 1);
+        while (remaining > 0 && !IsDone && time.GetElapsedTime(begin) < MaxTimeSliceDuration)
         {
-            Advance(GetTimeSliceSize(_plan) / ChunksPerSlice);
+            Advance(Math.Min(chunk, remaining));
+            remaining -= chunk;
+            chunk = Math.Min(2 * chunk, largest);
         }
     }
 
