@@ -14,7 +14,7 @@ public sealed class FakeCampaignService : ICampaignService
     public const string Owner = "alice";
     public const string Text = "campaign: x\nname: \"<b>\"\n";
 
-    private readonly TaskCompletionSource _called = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _submitting = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private long _done;
 
@@ -24,8 +24,8 @@ public sealed class FakeCampaignService : ICampaignService
     /// <summary>A task that every call awaits before it returns.</summary>
     public Task Gate { get; set; } = Task.CompletedTask;
 
-    /// <summary>A task that completes once a call has reached <see cref="Gate"/>.</summary>
-    public Task Called => _called.Task;
+    /// <summary>A task that completes once a submission has reached the service.</summary>
+    public Task Submitting => _submitting.Task;
 
     /// <summary>The submissions received so far.</summary>
     public ConcurrentQueue<(CampaignSubmission Submission, Caller Caller)> Submissions { get; } = [];
@@ -43,6 +43,7 @@ public sealed class FakeCampaignService : ICampaignService
 
     public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
     {
+        _submitting.TrySetResult();
         await BeginCallAsync();
         Submissions.Enqueue((submission, caller));
         return new(submission.Id ?? "new", true, 36);
@@ -146,7 +147,6 @@ public sealed class FakeCampaignService : ICampaignService
 
     private async Task BeginCallAsync()
     {
-        _called.TrySetResult();
         await Gate;
         if (Fault is { } error)
         {

@@ -63,7 +63,9 @@ public class AuditLogTests
         await Task.Run(async () =>
         {
             var request = InvokeRouteAsync(server, route, disconnect.Token);
-            await server.Service.Called;
+
+            // A submission is resolved on another thread first, and a disconnect before its end changes nothing.
+            await (route == "submitCampaign" ? server.Service.Submitting : Task.CompletedTask);
             await disconnect.CancelAsync();
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => request);
             Assert.DoesNotContain(" audit: ", server.Log, StringComparison.Ordinal);
