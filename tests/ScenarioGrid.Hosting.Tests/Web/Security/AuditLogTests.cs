@@ -71,6 +71,9 @@ public class AuditLogTests
             Assert.DoesNotContain(" audit: ", server.Log, StringComparison.Ordinal);
             gate.SetResult();
         });
+
+        // A submission continues on a thread of the request queue instead.
+        SpinWait.SpinUntil(() => server.Log.Contains(" from=", StringComparison.Ordinal), TimeSpan.FromSeconds(30));
         Assert.Contains($" audit: {line}", server.Log, StringComparison.Ordinal);
         Assert.Contains(" by=alice token=0123456789ab from=127.0.0.1", server.Log, StringComparison.Ordinal);
     }
