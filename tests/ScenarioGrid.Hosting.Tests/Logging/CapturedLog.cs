@@ -3,6 +3,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
+using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Hosting.Tests.Logging;
 
@@ -11,6 +12,7 @@ internal sealed class CapturedLog : ILoggerProvider, ISupportExternalScope
 {
     private readonly Lock _lock = new();
     private readonly StringWriter _writer = new();
+    private readonly TaskCompletionSource _audited = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private ConsoleFormatter _formatter = null!;
     private IExternalScopeProvider? _scopes;
 
@@ -25,6 +27,9 @@ internal sealed class CapturedLog : ILoggerProvider, ISupportExternalScope
             }
         }
     }
+
+    /// <summary>A task that completes once the log has an audit event.</summary>
+    public Task Audited => _audited.Task;
 
     /// <summary>Replaces the console provider. The formatter and the filters stay as they were configured.</summary>
     public static CapturedLog AddTo(ILoggingBuilder logging)
@@ -63,6 +68,10 @@ internal sealed class CapturedLog : ILoggerProvider, ISupportExternalScope
             lock (log._lock)
             {
                 log._formatter.Write(entry, log._scopes, log._writer);
+                if (category == AuditLog.Category)
+                {
+                    log._audited.TrySetResult();
+                }
             }
         }
     }

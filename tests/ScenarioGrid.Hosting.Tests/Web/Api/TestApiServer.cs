@@ -47,6 +47,9 @@ public sealed class TestApiServer : IAsyncDisposable
     /// <summary>Everything that has been logged so far.</summary>
     public string Log => _log.Text;
 
+    /// <inheritdoc cref="CapturedLog.Audited"/>
+    public Task Audited => _log.Audited;
+
     /// <summary>Starts a server.</summary>
     /// <param name="limits">The limits. The default is high enough never to be reached.</param>
     /// <param name="time">The clock. The default is the system clock.</param>

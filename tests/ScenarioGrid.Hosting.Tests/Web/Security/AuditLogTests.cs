@@ -73,7 +73,7 @@ public class AuditLogTests
         });
 
         // A submission continues on a thread of the request queue instead.
-        SpinWait.SpinUntil(() => server.Log.Contains(" from=", StringComparison.Ordinal), TimeSpan.FromSeconds(30));
+        await server.Audited;
         Assert.Contains($" audit: {line}", server.Log, StringComparison.Ordinal);
         Assert.Contains(" by=alice token=0123456789ab from=127.0.0.1", server.Log, StringComparison.Ordinal);
     }
