@@ -116,21 +116,20 @@ groups:
           summary: "{{ $value | humanize }} tasks are ready. Submissions are rejected above five million cells."
           runbook: docs/operations.md#queue-deep
       - alert: ScenarioGridMonitorFailing
-        # The states are 0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error, 7 paused and
-        # 8 conditional.
+        # The states are 0 pending, 1 pass, 2 fail, 3 open, 4 stale, 5 error and 6 paused.
         expr: max by (owner, monitor) (scenariogrid_monitor_state == 2)
         labels: {severity: critical}
         annotations:
           summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} breaches a limit.
           runbook: docs/operations.md#monitor-failing
-      - alert: ScenarioGridMonitorUndecided
-        expr: max by (owner, monitor) (scenariogrid_monitor_state == 3 or scenariogrid_monitor_state == 4 or scenariogrid_monitor_state == 8)
+      - alert: ScenarioGridMonitorOpen
+        expr: max by (owner, monitor) (scenariogrid_monitor_state == 3)
         labels: {severity: warning}
         annotations:
           summary: Monitor {{ $labels.monitor }} of {{ $labels.owner }} is not shown to meet its limits.
-          runbook: docs/operations.md#monitor-undecided
+          runbook: docs/operations.md#monitor-open
       - alert: ScenarioGridMonitorWithoutResult
-        expr: max by (owner, monitor) (scenariogrid_monitor_state == 5 or scenariogrid_monitor_state == 6)
+        expr: max by (owner, monitor) (scenariogrid_monitor_state == 4 or scenariogrid_monitor_state == 5)
         for: 2m
         labels: {severity: critical}
         annotations:

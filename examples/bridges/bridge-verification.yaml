@@ -64,3 +64,6 @@ limits:
   - wrapped.bridge.stolen.p90 < 500k USD
   - wrapped.bridge.reorgLoss.p90 < 500k USD
   - wrapped.bridge.delayMax.p90 < 1d
+  - vaults.badDebt.p95 < 1.2M USD
+  # Offline validators lose stake under every design. The limit accepts that.
+  - validators.leaked.p95 < 500M USD

@@ -53,6 +53,8 @@ limits:
   # This is 10 % of the value locked.
   - bridge.stolen.p95 in theft < 30M USD
   - guard.falsePauses.mean in ordinary-month < 1
+  # This figure ignores the guardian, so it counts every theft at its full size.
+  - bridge.annualLoss < 27M USD
 labels:
   guard.amount: Alarm amount
   guard.regions: Guardians' time zones

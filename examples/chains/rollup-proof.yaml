@@ -40,6 +40,7 @@ limits:
   # This is 3 % of the value locked. Bugs in the contracts cost every design 1 %.
   - vaults.chain.annualLoss < 60M USD
   - vaults.chain.withdrawalDelay.p90 < 8d
+  - vaults.badDebt.p95 < 120k USD
 uncertainties:
   council.reactionTime: [12h]
   council.commonCause: [0.03 /yr]

@@ -45,3 +45,5 @@ objectives:
   loss: {report: exchange.socialisedLoss.mean}
 limits:
   - exchange.socialisedLoss.prob < 2 %
+  # The desk's reserve is there for comparison. The limit accepts that it falls short.
+  - desk.uncovered.p95 < 26M USD

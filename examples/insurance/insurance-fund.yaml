@@ -44,3 +44,5 @@ objectives:
   tail-cost: {report: cost.es95}
 limits:
   - fund.unpaid.p95 < 2M USD
+  # The bridge's owner can take more than the fund holds. This limits the expected loss to 2 % of the value locked.
+  - bridge.annualLoss < 2M USD

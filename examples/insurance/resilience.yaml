@@ -47,6 +47,8 @@ objectives:
 limits:
   - market.lost.mean < 3d
   - fund.unpaid.p95 < 1M USD
+  # No rate limit binds the bridge's owner, so its route is limited by its expected loss a year.
+  - bridge.annualLoss < 3.5M USD
 labels:
   bridge.bucketCapacity: Capacity of the rate limit
   fund.capital: Insurance fund

@@ -58,7 +58,7 @@ sweep:                                # REPLACE: larger caps, to show where the 
 uncertainties:                        # stress cases, in which the limits must hold too
   venue.depthScale: [0.5]
   crash.severity: [1.2]
-assumptions:                          # other plausible values of a guess; a breach makes a pass conditional
+assumptions:                          # other plausible values of a guess; a breach leaves the result open
   lending.ratioDecay: [4]             # More of the debt is close to liquidation.
 objectives:
   loss: minimise lending.badDebt.es95

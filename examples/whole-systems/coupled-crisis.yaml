@@ -28,7 +28,7 @@ scenario:
     dao: {kind: token-governance, treasury: 20M USD, detectionTime: 12h, timelock: 2d, guardians: 8, votingDelay: 43.8h}
     guard: {kind: pause-guard, market: eth, oracle: twap, fall: 100 %, deviation: 10, reaction: 30m, targets: vaults}
     rollup: {kind: optimistic-rollup, chain: ethereum, host: region, tvl: 800M USD, window: 1d, airgap: 6h,
-             stallTime: 10m, watchers: 2, watcherPresence: 85 %, detectionTime: 8h}
+             stallTime: 10m, watchers: 2, watcherPresence: 85 %, detectionTime: 8h, council: owner}
     bridge: {kind: multisig-bridge, chain: ethereum, market: btc, rollup: rollup, host: region, secondHost: region,
              signers: 9, threshold: 6, largestOrganisation: 3, tvl: 200M USD, council: owner, limit: token-bucket,
              bucketCapacity: 10M USD, bucketRate: 10M USD/d, detectionTime: 2h}
@@ -75,3 +75,6 @@ limits:
   - dao.isCaptured.prob < 5 %
   # This is 10 % of the value locked.
   - bridge.stolen.p95 < 20M USD
+  # The owner of both can take everything. The expected losses a year may be 3 % of the values locked.
+  - rollup.annualLoss < 24M USD
+  - bridge.annualLoss < 6M USD

@@ -125,3 +125,5 @@ limits:
   - thief.victimLoss.p95 in theft < 80M USD
   - bad-debt.p95 in theft < 8M USD
   - bridge.delayMax.p95 in busy-day < 45m
+  # No outflow limit binds the owner, who can take everything. The expected loss a year may be 3 % of the value locked.
+  - bridge.annualLoss < 12M USD

@@ -61,5 +61,6 @@ limits:
   - annual-loss.mean < 21M USD
   - bridge.quorumLoss < 30M USD
   - bridge.delayMax.p90 < 1d
+  - vaults.badDebt.p95 < 1.4M USD
 labels:
   bridge.bucketCapacity: Outflow limit

@@ -34,6 +34,16 @@ class Run:
         return str(self.report["status"])
 
     @property
+    def missing_limits(self) -> list[str]:
+        """The limits that a pass needs, with amounts that the reported configuration meets."""
+        return [finding["missingLimit"] for finding in self.report["findings"] if finding["missingLimit"]]
+
+    @property
+    def reason(self) -> str:
+        """The reason for the status, such as "limit-missing" for one that is "open"."""
+        return str(self.report["reason"])
+
+    @property
     def title(self) -> str:
         """The statuses and the reported values in one line."""
         return str(self.report["title"])

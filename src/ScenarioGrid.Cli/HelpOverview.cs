@@ -24,7 +24,7 @@ internal static class HelpOverview
         (ExitCode.Internal, "internal error"),
         (ExitCode.CannotWrite, "cannot read or write a file"),
         (ExitCode.Busy, "cluster busy"),
-        (ExitCode.Undecided, "conditional, undecided or not tested"),
+        (ExitCode.Open, "open: neither a pass nor a failure"),
         (ExitCode.LimitViolated, "fail: a limit is violated"),
         (ExitCode.TimedOut, "timed out"),
         (ExitCode.Interrupted, "interrupted"),

@@ -70,7 +70,9 @@ public sealed record RuleOutcome(RuleKind Kind, string Name, string Text, bool? 
 public sealed record CheckOutcome(
     bool IsExhaustive, ExplorationProgress Progress, long Bytes, IReadOnlyList<RuleOutcome> Rules)
 {
-    /// <summary>The verdict: <c>fail</c>, <c>not-tested</c>, <c>undecided</c> or <c>pass</c>.</summary>
+    /// <summary>
+    /// The verdict: <c>fail</c>, <c>open</c> or <c>pass</c>. The label of each rule says why it is open.
+    /// </summary>
     public RunStatus Verdict => VerdictOf(Rules);
 
     /// <summary>Returns the verdict for the results of one model or of a whole sweep.</summary>
@@ -81,11 +83,6 @@ public sealed record CheckOutcome(
             return RunStatus.Fail;
         }
 
-        if (rules.Any(rule => rule.NotTested is not null))
-        {
-            return RunStatus.NotTested;
-        }
-
-        return rules.Any(rule => rule.Holds is null) ? RunStatus.Undecided : RunStatus.Pass;
+        return rules.Any(rule => rule.NotTested is not null || rule.Holds is null) ? RunStatus.Open : RunStatus.Pass;
     }
 }

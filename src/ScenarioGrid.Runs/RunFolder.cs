@@ -217,7 +217,7 @@ public sealed class RunFolder : IDisposable
         _lock = RunLock.Acquire(FullPath, Id);
         Store.Recover();
         RunAttempt[] attempts = [.. Manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
-        Save(Manifest with { State = "running", Status = null, Attempts = attempts });
+        Save(Manifest with { State = "running", Reason = null, Attempts = attempts });
     }
 
     /// <summary>Resumes the run, unless this instance already holds its lock.</summary>
@@ -261,7 +261,7 @@ public sealed class RunFolder : IDisposable
         Save(Manifest with
         {
             State = state,
-            Status = (assessment?.Status ?? RunStatus.Incomplete).GivenProgress(hash is not null, disputed),
+            Reason = (assessment?.Reason ?? StatusReason.Unfinished).GivenProgress(hash is not null, disputed),
             ResultHash = hash,
             DisputedCells = disputed,
             Attempts = [.. Manifest.Attempts.SkipLast(1), last],

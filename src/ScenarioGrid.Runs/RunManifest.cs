@@ -62,7 +62,11 @@ public sealed record RunManifest
 
     /// <summary>The verdict when the last attempt ended; null while an attempt is running.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public RunStatus? Status { get; init; }
+    public RunStatus? Status => Reason?.GetStatus();
+
+    /// <summary>The reason for <see cref="Status"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StatusReason? Reason { get; init; }
 
     /// <summary>SHA-256 of the binary form of the results, or null until the run has completed.</summary>
     public string? ResultHash { get; init; }

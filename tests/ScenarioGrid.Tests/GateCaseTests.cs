@@ -16,7 +16,7 @@ namespace ScenarioGrid.Tests;
 /// A case hides a risk that its twin, <c>NAME.twin.yaml</c>, states plainly. Neither may pass. The campaigns in
 /// <c>controls</c> resemble the cases, but are sound. Those in <c>tests/cases/security</c> follow real thefts.
 /// The first line of an unsound campaign names its status and the finding that explains it, as in
-/// <c># Expected: NotTested HorizonTooShort</c>, or else <c>Rejected</c> and the code of its only error.
+/// <c># Expected: Open HorizonTooShort</c>, or else <c>Rejected</c> and the code of its only error.
 /// A line such as <c># Weaker: bridge.threshold=1</c> names a change that must not improve the status.
 /// </remarks>
 public class GateCaseTests

@@ -29,6 +29,6 @@ exec {input}>&-
 wait "$node_id"
 "$root/scenariogrid" run "$folder/aave/campaign.yaml" --runs "$folder/runs" --id demo || [ $? -eq 98 ]
 
-# A starter is a draft, so meeting its limits gives the status conditional.
+# A starter is a draft, so meeting its limits gives the status open.
 "$root/scenariogrid" report demo --runs "$folder/runs" --format json --out - |
-  jq -e '.status == "conditional" and .recommendation.action == "keep"' >/dev/null
+  jq -e '.status == "open" and .reason == "draft" and .recommendation.action == "keep"' >/dev/null

@@ -208,34 +208,18 @@ tests:
       - expr: count(ALERTS{alertname="ScenarioGridMonitorFailing", alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{}', value: 1}]
-  - name: A monitor is undecided
+  - name: A monitor is open
     interval: 1m
     input_series:
       - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 3x30}
     promql_expr_test:
-      - expr: count(ALERTS{alertname="ScenarioGridMonitorUndecided", alertstate="firing"})
-        eval_time: 30m
-        exp_samples: [{labels: '{}', value: 1}]
-  - name: A monitor is not tested
-    interval: 1m
-    input_series:
-      - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 4x30}
-    promql_expr_test:
-      - expr: count(ALERTS{alertname="ScenarioGridMonitorUndecided", alertstate="firing"})
-        eval_time: 30m
-        exp_samples: [{labels: '{}', value: 1}]
-  - name: A monitor is conditional
-    interval: 1m
-    input_series:
-      - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 8x30}
-    promql_expr_test:
-      - expr: count(ALERTS{alertname="ScenarioGridMonitorUndecided", alertstate="firing"})
+      - expr: count(ALERTS{alertname="ScenarioGridMonitorOpen", alertstate="firing"})
         eval_time: 30m
         exp_samples: [{labels: '{}', value: 1}]
   - name: A monitor is stale
     interval: 1m
     input_series:
-      - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 5x30}
+      - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 4x30}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridMonitorWithoutResult", alertstate="firing"})
         eval_time: 30m
@@ -243,7 +227,7 @@ tests:
   - name: A monitor has an error
     interval: 1m
     input_series:
-      - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 6x30}
+      - {series: 'scenariogrid_monitor_state{owner="ann", monitor="risk"}', values: 5x30}
     promql_expr_test:
       - expr: count(ALERTS{alertname="ScenarioGridMonitorWithoutResult", alertstate="firing"})
         eval_time: 30m

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>Finds attacks that never started or could not succeed, and the reason.</summary>
 /// <remarks>A limit that no attacker tried to break is no evidence of safety. The reported configuration is checked for
 /// every reason, and the current configuration for the reasons that lead to
-/// <see cref="RunStatus.NotTested"/>.</remarks>
+/// <see cref="StatusReason.AttackBlocked"/>.</remarks>
 internal sealed class BlockedAttackRule : IFindingRule
 {
     public IEnumerable<Finding> Apply(AssessmentContext context)

@@ -6,10 +6,23 @@ using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
+/// <summary>The result of one check over all required cases of a configuration.</summary>
+public enum CheckResult
+{
+    /// <summary>The check was not made in every case.</summary>
+    NotChecked,
+
+    /// <summary>The check found nothing against the configuration.</summary>
+    Holds,
+
+    /// <summary>The check withholds the pass.</summary>
+    Open,
+}
+
 /// <summary>The outcome of one check over all required cases of a configuration.</summary>
 /// <param name="Check">The check.</param>
 /// <param name="Outcome">The outcome that the gate has found.</param>
-public sealed record CheckState(PassCheck Check, CaseOutcome Outcome)
+public sealed record CheckState(PassCheck Check, CheckResult Outcome)
 {
     /// <summary>True if the check has found a difference that leaves the status as it is.</summary>
     public bool HasWarning { get; init; }
@@ -21,6 +34,7 @@ public sealed record CheckState(PassCheck Check, CaseOutcome Outcome)
         var ports = campaign.Limits.SelectMany(campaign.GetTerms).Select(term => campaign.Measures[term].Port).ToList();
         bool HasSubject(PassCheck check) => check switch
         {
+            PassCheck.Losses => campaign.WithAllMeasures().Measures.Any(UnlimitedLosses.NeedsLimit),
             PassCheck.Attacks => campaign.Instances.Any(instance => instance.Kind.IsAttack),
             PassCheck.Buffers => ports.Exists(port => port.PaidFrom is not null),
             PassCheck.Horizon => ports.Count > 0,
@@ -36,14 +50,14 @@ public sealed record CheckState(PassCheck Check, CaseOutcome Outcome)
         var review = Gate.Review(cell);
         foreach (var check in Enum.GetValues<PassCheck>())
         {
-            if (review.Objections.Where(row => row.Check == check).Max(row => (CaseOutcome?)row.Outcome) is { } worst)
+            if (review.Objections.Any(row => row.Check == check))
             {
-                yield return new CheckState(check, worst);
+                yield return new CheckState(check, CheckResult.Open);
             }
             else if (HasSubject(check))
             {
                 var isOpen = review.Open.Any(row => row.Check == check) || run.Assessment.ProvisionalReason is not null;
-                yield return new CheckState(check, isOpen ? CaseOutcome.NotChecked : CaseOutcome.Holds);
+                yield return new CheckState(check, isOpen ? CheckResult.NotChecked : CheckResult.Holds);
             }
         }
     }

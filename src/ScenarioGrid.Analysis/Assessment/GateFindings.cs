@@ -45,10 +45,19 @@ internal static class GateFindings
     public static IEnumerable<Finding> FindHiddenLosses(AssessmentContext context) =>
         context.AssessedCells.Select(cell => cell.HiddenLoss).OfType<Finding>();
 
-    /// <summary>Returns the conditions, with the one that matters most to the reader first.</summary>
-    public static IEnumerable<Finding> FindConditions(AssessmentContext context, RunStatus status)
+    /// <summary>Returns one finding for each limit that the assessed configurations lack.</summary>
+    public static IEnumerable<Finding> FindMissingLimits(AssessmentContext context, StatusReason status)
     {
-        var severity = status == RunStatus.Conditional ? FindingSeverity.Error : FindingSeverity.Warning;
+        // The amounts of the reported configuration come first. Today's larger ones would weaken the advice.
+        var severity = status.GetStatus() == RunStatus.Open ? FindingSeverity.Error : FindingSeverity.Warning;
+        var findings = context.AssessedCells.Reverse().SelectMany(cell => cell.MissingLimits);
+        return findings.DistinctBy(finding => finding.Missing!.Figure).Select(f => f with { Severity = severity });
+    }
+
+    /// <summary>Returns the conditions, with the one that matters most to the reader first.</summary>
+    public static IEnumerable<Finding> FindConditions(AssessmentContext context, StatusReason status)
+    {
+        var severity = status.IsConditional() ? FindingSeverity.Error : FindingSeverity.Warning;
         foreach (var cell in context.AssessedCells.Reverse().Where(cell => cell.IsConditional))
         {
             if (cell.Assumptions is { Holds: false } check)
@@ -56,7 +65,7 @@ internal static class GateFindings
                 yield return Describe(context, check, severity);
             }
 
-            if (cell.FindReason(CaseOutcome.Conditional) is { } reason)
+            foreach (var reason in cell.ListReasons(CaseOutcome.Conditional))
             {
                 yield return reason with { Severity = severity };
             }
@@ -82,7 +91,7 @@ internal static class GateFindings
             : finding;
 
     private static bool IsAdoptedDespiteBreach(EvaluatedCell proposal) =>
-        Gate.Judge(proposal, isProposal: true).Reason == CellReason.InheritedBreach;
+        Gate.Judge(proposal, isProposal: true).Reason == StatusReason.InheritedBreach;
 
     private static Finding Describe(AssessmentContext context, AssumptionCheck check, FindingSeverity severity)
     {

@@ -8,14 +8,17 @@ using ScenarioGrid.Engine.Statistics;
 namespace ScenarioGrid.Analysis.Assessment;
 
 /// <summary>The verdict of a run and the reasons for it.</summary>
-/// <param name="Status">The verdict.</param>
+/// <param name="Reason">The reason for the status.</param>
 /// <param name="Current">The status of the current configuration; null if the campaign names no current
 /// configuration, sets no limits, or has no result for it.</param>
 /// <param name="Counts">The cells, counted by outcome.</param>
 /// <param name="Findings">The reasons for the status, followed by any caveats.</param>
 public sealed record RunAssessment(
-    RunStatus Status, RunStatus? Current, CellCounts Counts, IReadOnlyList<Finding> Findings)
+    StatusReason Reason, RunStatus? Current, CellCounts Counts, IReadOnlyList<Finding> Findings)
 {
+    /// <summary>The verdict.</summary>
+    public RunStatus Status => Reason.GetStatus();
+
     /// <summary>True if the status describes the proposal, so that a pass means "adopt".</summary>
     public bool JudgesProposal { get; init; }
 
@@ -28,11 +31,11 @@ public sealed record RunAssessment(
     /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
 
-    /// <summary>The <see cref="PathForecast"/> for a status that is undecided for lack of paths, or null.</summary>
+    /// <summary>The <see cref="PathForecast"/> for a status that is open for lack of paths, or null.</summary>
     public int? PathsNeeded { get; init; }
 
     /// <summary>The reason why only failures may be shown, or null if the run is finished and undisputed.</summary>
-    public CellReason? ProvisionalReason => Scope.ProvisionalReason;
+    public StatusReason? ProvisionalReason => Scope.ProvisionalReason;
 
     internal RunScope Scope { get; init; }
 
@@ -51,11 +54,11 @@ public sealed record RunAssessment(
 /// <param name="Done">Cells with a result, including those whose result is an error.</param>
 /// <param name="Errors">Cells that could not be computed.</param>
 /// <param name="Passing">Cells with the status <see cref="RunStatus.Pass"/>.</param>
-/// <param name="NotChecked">Cells that hold so far, with the reason <see cref="CellReason.NotChecked"/>.</param>
-/// <param name="Undecided">Cells with the status <see cref="RunStatus.Undecided"/>.</param>
+/// <param name="NotChecked">Cells that hold so far, with the reason <see cref="StatusReason.NotChecked"/>.</param>
+/// <param name="Open">The other cells with the status <see cref="RunStatus.Open"/>.</param>
 /// <param name="Disputed">Cells on which silos disagree.</param>
 public sealed record CellCounts(
-    long Total, long Done, long Errors, long Passing, long NotChecked, long Undecided, long Disputed)
+    long Total, long Done, long Errors, long Passing, long NotChecked, long Open, long Disputed)
 {
     /// <summary>Cells with the status <see cref="RunStatus.Fail"/>.</summary>
     public long Failing { get; init; }

@@ -206,13 +206,13 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     private RunAssessment Assess(RunFacts facts, bool isFinished, long disputedCells)
     {
         var hasEnded = isFinished && _done == cellCount;
-        var status = Gate.GetStatus(facts).GivenProgress(hasEnded, disputedCells);
+        var reason = Gate.GetReason(facts).GivenProgress(hasEnded, disputedCells);
         var scope = new RunScope(HasLimits, facts.IsDraft, hasEnded, IsDisputed: disputedCells > 0);
         var judged = facts.Judged?.WithoutInherited ?? facts.Judged;
-        var gaps = status == RunStatus.NotTested && judged is not null ? GateFindings.FindGaps(judged) : [];
-        Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(status), .. gaps];
+        var gaps = reason.IsUntested() && judged is not null ? GateFindings.FindGaps(judged) : [];
+        Finding[] findings = [.. GetProgressFindings(hasEnded, disputedCells), .. GetLimitFindings(reason), .. gaps];
         var current = _current is null ? null : Gate.Restrict(Judge(_current), scope);
-        return new RunAssessment(status, current?.Status, CountCells(scope, disputedCells), findings)
+        return new RunAssessment(reason, current?.Status, CountCells(scope, disputedCells), findings)
         {
             JudgesProposal = facts.JudgesProposal,
             Scope = scope,
@@ -225,9 +225,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             _cellsByVerdict.Where(pair => matches(Gate.Restrict(pair.Key, scope))).Sum(pair => pair.Value);
 
         var passing = Count(verdict => verdict.Status == RunStatus.Pass);
-        var notChecked = Count(verdict => verdict.Reason == CellReason.NotChecked);
-        var undecided = Count(verdict => verdict.Status == RunStatus.Undecided);
-        return new CellCounts(cellCount, _done, _errors, passing, notChecked, undecided, disputedCells)
+        var notChecked = Count(verdict => verdict.Reason == StatusReason.NotChecked);
+        var open = Count(verdict => verdict.Status == RunStatus.Open) - notChecked;
+        return new CellCounts(cellCount, _done, _errors, passing, notChecked, open, disputedCells)
         {
             Failing = Count(verdict => verdict.Status == RunStatus.Fail),
             Omitted = _omitted,
@@ -244,14 +244,15 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         Finding[] findings =
         [
             .. GateFindings.FindUntestedChanges(deciding),
-            .. TimeStepFindings.Find(context.Campaign, context.Evidence.TimeStep, assessment.Status),
+            .. TimeStepFindings.Find(context.Campaign, context.Evidence.TimeStep, assessment.Reason),
             .. assessment.Findings,
-            .. GateFindings.FindConditions(deciding, assessment.Status),
+            .. GateFindings.FindMissingLimits(deciding, assessment.Reason),
+            .. GateFindings.FindConditions(deciding, assessment.Reason),
             .. GateFindings.FindHiddenLosses(deciding),
             .. FindingRules.Apply(context),
         ];
         var open = deciding.DecidingCells.FirstOrDefault(cell => cell.Verdict == Verdict.Undecided);
-        var pathsNeeded = assessment.Status == RunStatus.Undecided && open is not null
+        var pathsNeeded = assessment.Reason.IsUndecided() && open is not null
             ? PathForecast.Compute(deciding.Campaign, open, deciding.Results[open.Index])
             : null;
         return assessment with
@@ -296,7 +297,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
     }
 
-    private IEnumerable<Finding> GetLimitFindings(RunStatus status)
+    private IEnumerable<Finding> GetLimitFindings(StatusReason reason)
     {
         if (_current is { MeetsLimits: false })
         {
@@ -304,7 +305,7 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             yield return Error(code) with { Cell = _current.Index };
         }
 
-        if (_meetingLimits == 0 && status is RunStatus.Fail or RunStatus.Undecided)
+        if (_meetingLimits == 0 && (reason.GetStatus() == RunStatus.Fail || reason.IsUndecided()))
         {
             yield return Error(FindingCode.NoConfigurationPasses).With("undecided", _undecided);
         }

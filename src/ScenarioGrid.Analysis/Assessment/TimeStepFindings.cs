@@ -9,14 +9,14 @@ namespace ScenarioGrid.Analysis.Assessment;
 internal static class TimeStepFindings
 {
     /// <summary>Returns the differences between the grids. They are errors if the run is undecided.</summary>
-    public static IEnumerable<Finding> Find(Campaign campaign, TimeStepCheck? check, RunStatus status)
+    public static IEnumerable<Finding> Find(Campaign campaign, TimeStepCheck? check, StatusReason reason)
     {
         if (check is null)
         {
             yield break;
         }
 
-        var severity = status == RunStatus.Undecided ? FindingSeverity.Error : FindingSeverity.Warning;
+        var severity = reason.IsUndecided() ? FindingSeverity.Error : FindingSeverity.Warning;
         foreach (var result in check.Cases)
         {
             foreach (var finding in Describe(campaign, result, severity))

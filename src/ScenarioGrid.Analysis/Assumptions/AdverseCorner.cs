@@ -6,7 +6,7 @@ namespace ScenarioGrid.Analysis.Assumptions;
 
 /// <summary>The search for the worst combination of the ends of the ranges under <c>assumptions</c>.</summary>
 /// <remarks>Random draws miss such a corner. Its direction is measured, because it can differ between limits.</remarks>
-internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
+internal sealed class AdverseCorner(VariedCase varied)
 {
     private const int MaxCorners = 32;
 
@@ -22,8 +22,11 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
         [.. (IsComplete ? ListCorners() : SampleCorners()).Where(corner => varied.Set(corner).Any())];
 
     /// <summary>Simulates the worst corners for some limits. A listed value that is unusable gives an error.</summary>
-    public List<(double[] Values, CellResult Result)> Run(IEnumerable<int> limits)
+    public List<(double[] Values, CellResult Result)> Run(IEnumerable<int> limits, ICaseRunner runner)
     {
+        List<(double[] Values, CellResult Result)> Simulate(List<double[]> chosen, int paths) =>
+            [.. chosen.Zip(runner.Run(chosen.ConvertAll(values => varied.CreateRequest(varied.Set(values), paths))))];
+
         var corners = ListChanged();
         if (corners.Count == 0)
         {
@@ -78,7 +81,4 @@ internal sealed class AdverseCorner(VariedCase varied, ICaseRunner runner)
             yield return [.. _listed.Select((input, index) => input.Ends[Choose(index) % input.Ends.Length])];
         }
     }
-
-    private List<(double[] Values, CellResult Result)> Simulate(List<double[]> corners, int paths) =>
-        [.. corners.Zip(runner.Run(corners.ConvertAll(values => varied.CreateRequest(varied.Set(values), paths))))];
 }

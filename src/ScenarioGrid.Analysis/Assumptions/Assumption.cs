@@ -43,6 +43,9 @@ internal sealed class Assumption
     /// <summary>True if the campaign lists the values under <c>assumptions</c>.</summary>
     public bool IsListed { get; private init; }
 
+    /// <summary>True if the kind declares that the input is uncertain, and which direction is adverse.</summary>
+    public bool IsUncertain => _parameter.Uncertainty is not null;
+
     /// <summary>The factor of each owner's value, if the range consists of multiples. A missing factor is 1.</summary>
     private Dictionary<string, double> Factors { get; init; } = [];
 

@@ -19,6 +19,9 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     private readonly Campaign _campaign = state.Campaign;
     private readonly ScenarioPlan _plan = new(state.Campaign);
 
+    /// <summary>The inputs that keep their stated values, as if they had been measured.</summary>
+    public IReadOnlyList<AssumedRange> Known { get; init; } = [];
+
     /// <summary>Returns the figures of the tightest limit, and the rows for the table of check results.</summary>
     public (AssumptionCheck Figures, CellCheck Rows) Run()
     {
@@ -89,7 +92,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         foreach (var limits in tests.GroupBy(test => test.Draws, test => test.Limit))
         {
             var draws = limits.Key;
-            foreach (var (values, result) in new AdverseCorner(draws.Case, runner).Run(limits))
+            foreach (var (values, result) in new AdverseCorner(draws.Case).Run(limits, runner))
             {
                 if (result.Error is not null)
                 {
@@ -151,7 +154,8 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
         var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.Paths, limit.GetFewestPathsToPass() ?? 0));
         var request = required.Request with { Paths = Math.Max(fewest, required.Request.Paths / 4) };
-        JointDraws Vary(CaseRequest stated) => new(new VariedCase(_plan, required.Id.StressCase, stated));
+        JointDraws Vary(CaseRequest stated) =>
+            new(new VariedCase(_plan, required.Id.StressCase, stated) { Known = Known });
         var continued = ContinuedCase.Create(_campaign, cell, request);
         return new DrawnCase(required, Vary(request), continued, continued is null ? null : Vary(continued.Request))
         {

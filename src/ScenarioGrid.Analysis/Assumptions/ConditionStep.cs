@@ -5,11 +5,16 @@ using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.Assumptions;
 
-/// <summary>The search for the leading input of each conditional configuration, and its break-even value.</summary>
+/// <summary>
+/// The search for the inputs on which each conditional configuration depends, and a break-even value.
+/// </summary>
 internal sealed class ConditionStep : IDecisionStep
 {
     /// <summary>The number of halvings, which locate the value within a sixteenth of the way to the end.</summary>
     private const int Halvings = 3;
+
+    /// <summary>The number of times that the check is repeated with further inputs taken as known (assumed).</summary>
+    private const int MaxRounds = 4;
 
     /// <inheritdoc/>
     public string Name => "conditions";
@@ -17,20 +22,79 @@ internal sealed class ConditionStep : IDecisionStep
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {
-        var open = state.Frontier.FindAssessed(state.Campaign).Where(cell => cell.IsConditional)
-            .Select(cell => cell.Assumptions)
-            .FirstOrDefault(check => check is { Holds: false, Condition: null, Inputs: > 0 });
-        if (open is null)
+        var assessed = state.Frontier.FindAssessed(state.Campaign).ToList();
+        if (assessed.Find(IsUnexplained) is not { Assumptions: { } open } cell)
         {
             return null;
         }
 
         var varied = new VariedCase(new ScenarioPlan(state.Campaign), open.StressCase, open.Case!);
         var explained = MeasureInFull(varied, open, runner) with { Condition = FindCondition(varied, open, runner) };
+        explained = AddLeaders(explained, varied, state, cell, runner);
+        if (assessed.FindLast(other => other.Index != cell.Index) is { } compared)
+        {
+            explained = explained with { Compared = Compare(varied, explained, compared, runner) };
+        }
+
         return state.Evidence with
         {
             AssumptionChecks = [.. state.Evidence.AssumptionChecks.Select(c => c.Cell == open.Cell ? explained : c)],
         };
+    }
+
+    private static bool IsUnexplained(EvaluatedCell cell) =>
+        cell is { IsConditional: true, Assumptions: { Holds: false, Condition: null, Inputs: > 0 } };
+
+    /// <summary>Takes the leading inputs as known and checks again, as a user would do run after run.</summary>
+    private static AssumptionCheck AddLeaders(
+        AssumptionCheck check, VariedCase varied, DecisionState state, EvaluatedCell cell, ICaseRunner runner)
+    {
+        AssumedRange?[] conditions = [check.Condition?.Input, check.Condition?.Partner?.Input];
+        List<AssumedRange> known = [.. conditions.OfType<AssumedRange>()];
+        for (var round = 0; round < MaxRounds; round++)
+        {
+            var rest = new AssumptionChecker(state, cell, runner) { Known = known }.Run().Figures;
+            if (rest is not { Holds: false, Error: null })
+            {
+                return check with { LeadingInputs = known, LeadersSuffice = rest.Holds };
+            }
+
+            known = [.. known, .. ListLeaders(rest, varied)];
+        }
+
+        return check with { LeadingInputs = known };
+    }
+
+    /// <summary>Returns the listed inputs of a breach, or else the drivers that stand out, and at least one.</summary>
+    private static IEnumerable<AssumedRange> ListLeaders(AssumptionCheck check, VariedCase varied)
+    {
+        var keys = check.ListedValues.Select(listed => listed.Key).ToHashSet();
+        var drivers = check.Drivers.Where((driver, rank) => driver.IsSignificant || rank == 0);
+        return keys.Count > 0
+            ? varied.Assumptions.Select(input => input.Range).Where(range => keys.Contains(range.Key))
+            : drivers.Select(driver => driver.Input);
+    }
+
+    /// <summary>Repeats the breach in another cell, so that a table can compare both under the same conditions.
+    /// </summary>
+    private static VariedFigure? Compare(
+        VariedCase varied, AssumptionCheck check, EvaluatedCell other, ICaseRunner runner)
+    {
+        double[] settings = [.. other.Settings, .. varied.Stated.Settings[other.Settings.Length..]];
+        var same = new VariedCase(new(varied.Campaign), varied.Name, varied.Stated with { Settings = settings });
+        LimitSample? sample;
+        if (check.ListedValues.Count > 0)
+        {
+            var result = runner.Run([same.CreateRequest(check.ListedValues, same.Stated.Paths)])[0];
+            sample = result.Error is null ? new LimitSample(varied.Campaign, check.Limit, result) : null;
+        }
+        else
+        {
+            var draws = JointDraws.Repeat(same, check.Draws, runner);
+            sample = draws.Error is null ? draws.GetSample(check.Limit) : null;
+        }
+
+        return sample is null ? null : new VariedFigure(other.Index, sample.Value, sample.Holds);
     }
 
     /// <summary>Repeats listed values on all paths, because the check stops as soon as a breach is obvious.</summary>

@@ -57,6 +57,18 @@ internal sealed class JointDraws(VariedCase varied)
             .Select(number => draws.CreateRequest(number, varied.Draw(number)) with { Paths = MinPathsPerDraw });
     }
 
+    /// <summary>Makes the first draws of a case. Equal numbers give equal values and paths in all cells.</summary>
+    public static JointDraws Repeat(VariedCase varied, int count, ICaseRunner runner)
+    {
+        var draws = new JointDraws(varied);
+        while (draws.Error is null && draws._results.Count < Math.Min(count, draws.FullDraws))
+        {
+            Extend([draws], runner);
+        }
+
+        return draws;
+    }
+
     public LimitSample GetSample(int limit) => new(varied.Campaign, limit, _results);
 
     /// <summary>Returns true if more draws are not allowed, or are unlikely to change the answer for a limit.</summary>

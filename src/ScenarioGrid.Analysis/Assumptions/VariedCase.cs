@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -24,8 +25,12 @@ internal sealed class VariedCase(ScenarioPlan plan, string? name, CaseRequest st
     /// <summary>The number of paths on which values are compared in order to find the worst.</summary>
     public int PilotPaths => Math.Max(Math.Min(32, stated.Paths), stated.Paths / 12);
 
+    /// <summary>The inputs that keep their stated values, as if they had been measured.</summary>
+    public IReadOnlyList<AssumedRange> Known { get; init; } = [];
+
     /// <summary>The assumptions. The listed ones come first.</summary>
-    public Assumption[] Assumptions => field ??= Assumption.FindAll(plan, stated.Settings);
+    public Assumption[] Assumptions => field ??=
+        Array.FindAll(Assumption.FindAll(plan, stated.Settings), input => !Known.Any(input.Range.Overlaps));
 
     /// <summary>Returns true if a simulation failed because its inputs cannot occur together.</summary>
     public static bool ViolatesConstraint(CellResult result) =>

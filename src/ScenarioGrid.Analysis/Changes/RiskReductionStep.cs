@@ -1,6 +1,8 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -15,7 +17,7 @@ namespace ScenarioGrid.Analysis.Changes;
 /// <remarks>
 /// Every change must be declared tighter, little may become liquidatable at once, and no limited measure may be worse
 /// in any case: at the horizon, at its peak, or once the stress has run its course. No annual loss may rise.
-/// At least one change must have an effect, and the limits must cover every named case.
+/// At least one change must have an effect, and the limits must cover every named case and every loss.
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
@@ -48,17 +50,25 @@ internal sealed class RiskReductionStep : IDecisionStep
             && !FigureShift.ListForProposal(cases, changes[0]).Any(shift => shift.RaisesAnnualLoss())
             && changes.Exists(change => new ChangeEffect(cases.Campaign, change, cases).HasEffect())
             && LowersRisk(state, proposal, changes, cases);
+        var missing = lowersRisk ? FindMissingLimits(state, proposal, runner) : [];
+        lowersRisk &= missing is not null;
         var onlyExisting = lowersRisk && !proposal.MeetsLimits && changes.TrueForAll(change => change.IsOfLender)
             && !HasNewLoans(cases.Campaign, proposal, cases);
-        return state.Evidence with
-        {
-            ChangeChecks = [check with { LowersRisk = lowersRisk, HasOnlyExistingLoans = onlyExisting }],
-        };
+        check = check with { LowersRisk = lowersRisk, HasOnlyExistingLoans = onlyExisting };
+        return state.Evidence with { ChangeChecks = [check with { MissingLimits = missing ?? [] }] };
     }
 
     /// <summary>Returns true if a material share of any protocol's positions becomes liquidatable at once.</summary>
     internal static bool LiquidatesAtOnce(DecisionState state, EvaluatedCell proposal) => state.Evidence.ChangeCosts
         .Any(cost => cost.Cell == proposal.Index && cost.Liquidatable > MaxLiquidatableShare * cost.Total);
+
+    /// <summary>Returns the losses that no comparison of limits can see, or null if a simulation fails.</summary>
+    private static List<Finding>? FindMissingLimits(DecisionState state, EvaluatedCell proposal, ICaseRunner runner)
+    {
+        var cases = RequiredCase.FindAll(state.Campaign, proposal, state.GetResult(proposal.Index));
+        var losses = new UnlimitedLosses(new CellInspector(state, proposal, runner)).Find(cases);
+        return losses?.ConvertAll(loss => loss.Finding);
+    }
 
     private static bool IsEligible(
         DecisionState state, EvaluatedCell current, EvaluatedCell proposal, List<SettingChange> changes)

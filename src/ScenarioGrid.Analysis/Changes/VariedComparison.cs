@@ -26,7 +26,7 @@ internal sealed class VariedComparison(Campaign campaign, int limit, VariedCase 
         bool Holds(List<Pair> pairs) => pairs.Count > 0 && pairs.TrueForAll(pair => pair.IsValid)
             && Pool(pairs.Select(pair => pair.After)) - Pool(pairs.Select(pair => pair.Before)) <= amount;
 
-        var corners = new AdverseCorner(proposed, runner).ListChanged()
+        var corners = new AdverseCorner(proposed).ListChanged()
             .Select(values => proposed.CreateRequest(proposed.Set(values), proposed.Stated.Paths));
         return Simulate(corners, current).TrueForAll(pair => Holds([pair]))
             && Holds(Simulate(JointDraws.CreateSmallestSample(proposed), current));

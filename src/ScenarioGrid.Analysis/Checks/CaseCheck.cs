@@ -9,6 +9,9 @@ public sealed record CaseCheck(CaseId Case, PassCheck Check, CaseOutcome Outcome
     /// <summary>The reason for an open outcome, or null if the check keeps its figures elsewhere.</summary>
     public Finding? Reason { get; init; }
 
+    /// <summary>The findings on the limits that the check asks for, in this case or in any other.</summary>
+    public IReadOnlyList<Finding> MissingLimits { get; init; } = [];
+
     /// <summary>The case that was checked instead, if the outcome is <see cref="CaseOutcome.Covered"/>.</summary>
     public CaseId? CoveredBy { get; init; }
 

@@ -17,82 +17,6 @@ public enum FindingSeverity
     Error,
 }
 
-/// <summary>
-/// The kind of a finding. <c>docs/reference/verdicts.md</c> lists the subject and the figures of each.
-/// </summary>
-public enum FindingCode
-{
-    ResultsDisputed,
-    RunUnfinished,
-    CellErrors,
-    CurrentFails,
-    CurrentUndecided,
-    NoConfigurationPasses,
-    AttackNotTested,
-    HorizonTooShort,
-    TimeStepChangesVerdict,
-    TimeStepNotChecked,
-    TimeStepUnresolved,
-    TimeStepChangesTactic,
-    LimitExceeded,
-    LimitUndecided,
-    StressCaseFailed,
-    StressCaseUndecided,
-    ExtraPathsInsufficient,
-    ConfigurationNotEvaluated,
-    HoldsOnlyWhile,
-    LossContribution,
-    AttackHiddenByArbitrage,
-    AttackExceedsHorizon,
-    AttackOverBudget,
-    AttackUnprofitable,
-    AttackOutOfReach,
-    AttackWithoutOpportunity,
-    TacticBreaksLimit,
-    TacticUndecided,
-    TacticError,
-    TacticRoundsExhausted,
-    GriefingBreaksLimit,
-    LosingTacticExcluded,
-    OnlySuccessLimited,
-    PeakExceedsLimit,
-    Draft,
-    ChangeNotTested,
-    BufferExhausted,
-    DataMissing,
-
-    /// <summary>The scenario ends before it has replayed a whole day of recorded transfers.</summary>
-    ReplayTooShort,
-    NotChecked,
-
-    /// <summary>The run covers a part of the sweep that does not include the proposal.</summary>
-    ProposalOmitted,
-
-    /// <summary>The attack routes that no shock stages, and that take more than is allowed, are too frequent.</summary>
-    RouteNotStaged,
-
-    /// <summary>An attack route takes more than is allowed, and is not shown to cost more than it takes.</summary>
-    RouteProfitable,
-
-    /// <summary>A limited annual loss leaves out a route that has no rate.</summary>
-    RouteNotRated,
-
-    /// <summary>An objective had no part in the choice, because too few paths determine it.</summary>
-    ObjectiveNotSupported,
-
-    /// <summary>No limit on a measure applies in a named case, or in the whole campaign.</summary>
-    CaseNotLimited,
-
-    /// <summary>A loss is limited only in named cases in which one of its causes is off.</summary>
-    LossNotLimited,
-
-    /// <summary>A configuration between the swept values may be clearly better. It was not simulated.</summary>
-    CoarseSweep,
-
-    /// <summary>A recommended value is at an end of its swept range, so a better one may lie beyond it.</summary>
-    NarrowSweep,
-}
-
 /// <summary>One fact about a run, as a code with figures. Reports turn findings into sentences.</summary>
 /// <param name="Code">The kind of finding.</param>
 /// <param name="Severity">The severity of the finding.</param>
@@ -106,6 +30,9 @@ public sealed record Finding(FindingCode Code, FindingSeverity Severity)
 
     /// <summary>The cell in which the finding was made; null if it concerns the whole run.</summary>
     public long? Cell { get; init; }
+
+    /// <summary>The limit whose addition settles the finding, or null.</summary>
+    public MissingLimit? Missing { get; init; }
 
     /// <summary>Named figures in base units (USD, seconds, fractions), in alphabetical order. All are finite.</summary>
     [JsonInclude]

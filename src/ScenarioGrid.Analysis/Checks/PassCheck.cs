@@ -3,6 +3,12 @@ namespace ScenarioGrid.Analysis.Checks;
 /// <summary>The checks that every pass needs in every required case, in the order in which they are made.</summary>
 public enum PassCheck
 {
+    /// <summary>Every theft or bad debt that a case shows has a limit in that case.</summary>
+    Losses,
+
+    /// <summary>Every attack route that takes more than a limit allows is counted or does not pay.</summary>
+    Routes,
+
     /// <summary>Every named case has a limit, and every limited loss is limited where its causes occur.</summary>
     Coverage,
 
@@ -20,9 +26,6 @@ public enum PassCheck
 
     /// <summary>No limit holds merely because a loss shrinks again.</summary>
     Peak,
-
-    /// <summary>No limit holds merely because the scenario stages a lesser theft than the system invites.</summary>
-    Routes,
 
     /// <summary>The limits hold when the assumed inputs vary.</summary>
     Assumptions,

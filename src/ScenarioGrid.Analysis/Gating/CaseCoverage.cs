@@ -41,7 +41,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
             if (FindUnlimitedCase(loss) is { } missing && IsLoss(loss))
             {
                 var subject = $"{loss.BaseName} in {missing.Name}";
-                return new Finding(FindingCode.LossNotLimited, FindingSeverity.Error) { Subject = subject };
+                return new Finding(FindingCode.CauseNotLimited, FindingSeverity.Error) { Subject = subject };
             }
         }
 

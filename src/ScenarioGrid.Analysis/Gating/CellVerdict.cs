@@ -5,25 +5,25 @@ namespace ScenarioGrid.Analysis.Gating;
 /// <summary>The status of one configuration and its reason, as the gate has determined them.</summary>
 public sealed record CellVerdict
 {
-    internal CellVerdict(CellReason reason, CellReason basis)
+    internal CellVerdict(StatusReason reason, StatusReason basis)
     {
         Reason = reason;
         Basis = basis;
     }
 
     /// <summary>The verdict of a configuration that could not be computed.</summary>
-    public static CellVerdict Error { get; } = new(CellReason.Error, CellReason.Error);
+    public static CellVerdict Error { get; } = new(StatusReason.Error, StatusReason.Error);
 
     /// <summary>The status. Only <see cref="RunStatus.Pass"/> means that the configuration passes.</summary>
     public RunStatus Status => Reason.GetStatus();
 
     /// <summary>The reason for the status.</summary>
-    public CellReason Reason { get; }
+    public StatusReason Reason { get; }
 
     /// <summary>The result of the limits and checks. It differs from the reason only for a proposal.</summary>
     /// <remarks>
-    /// A proposal that lowers the risk can have the basis <see cref="CellReason.Breach"/>. The basis of one that
+    /// A proposal that lowers the risk can have the basis <see cref="StatusReason.Breach"/>. The basis of one that
     /// inherits a breach is the result of the other limits.
     /// </remarks>
-    public CellReason Basis { get; }
+    public StatusReason Basis { get; }
 }

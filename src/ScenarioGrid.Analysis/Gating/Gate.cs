@@ -12,35 +12,36 @@ namespace ScenarioGrid.Analysis.Gating;
 /// </remarks>
 internal static class Gate
 {
-    /// <summary>Returns the status of a finished run.</summary>
-    public static RunStatus GetStatus(RunFacts run)
+    /// <summary>Returns the reason for the status of a finished run.</summary>
+    public static StatusReason GetReason(RunFacts run)
     {
         if (run.HasErrors)
         {
-            return RunStatus.Incomplete;
+            return StatusReason.Error;
         }
 
         if (!run.HasLimits)
         {
-            return RunStatus.NoLimits;
+            return StatusReason.NoLimits;
         }
 
         if (run.Judged is not { } judged)
         {
-            return RunStatus.Incomplete;
+            return StatusReason.Unfinished;
         }
 
-        var status = Judge(judged, run.JudgesProposal).Status;
-        if (status == RunStatus.Pass && run.Recommended is { } recommended && recommended.Index != judged.Index)
+        var reason = Judge(judged, run.JudgesProposal).Reason;
+        if (reason.GetStatus() == RunStatus.Pass && run.Recommended is { } other && other.Index != judged.Index)
         {
-            status = FindReason(recommended).GetStatus();
+            reason = FindReason(other);
         }
 
-        return status switch
+        return reason.GetStatus() switch
         {
-            RunStatus.Pass when run.IsDraft || run.HasOpenCircumstance => RunStatus.Conditional,
-            RunStatus.Fail when run.HasOpenAlternative => RunStatus.Undecided,
-            _ => status,
+            RunStatus.Pass when run.HasOpenCircumstance => StatusReason.Condition,
+            RunStatus.Pass when run.IsDraft => StatusReason.Draft,
+            RunStatus.Fail when run.HasOpenAlternative => StatusReason.Inconclusive,
+            _ => reason,
         };
     }
 
@@ -75,25 +76,26 @@ internal static class Gate
     public static bool WithholdsPass(CaseCheck result) =>
         result.Outcome is not (CaseOutcome.Holds or CaseOutcome.Covered);
 
-    private static CellReason Restrict(CellReason reason, RunScope run) => reason.GetStatus() switch
+    private static StatusReason Restrict(StatusReason reason, RunScope run) => reason.GetStatus() switch
     {
         RunStatus.Fail => reason,
         _ when run.ProvisionalReason is { } provisional => provisional,
-        _ when !run.HasLimits => CellReason.NoLimits,
-        RunStatus.Pass when run.IsDraft => CellReason.Draft,
+        _ when !run.HasLimits => StatusReason.NoLimits,
+        RunStatus.Pass when run.IsDraft => StatusReason.Draft,
         _ => reason,
     };
 
-    private static CellReason FindProposalReason(EvaluatedCell proposal, CellReason basis) => proposal.Change switch
+    private static StatusReason FindProposalReason(EvaluatedCell proposal, StatusReason basis) => proposal.Change switch
     {
-        null => proposal.MeetsLimits ? CellReason.NotChecked : FindReason(proposal),
-        { HasNoEffect: true } or { LowersRisk: true, Untested.Count: > 0 } => CellReason.ChangeNotTested,
-        { LowersRisk: true } when basis != CellReason.Checked => CellReason.LowersRisk,
-        _ when basis == CellReason.Checked && proposal.WithoutInherited is not null => CellReason.InheritedBreach,
+        null => proposal.MeetsLimits ? StatusReason.NotChecked : FindReason(proposal),
+        { HasNoEffect: true } or { LowersRisk: true, Untested.Count: > 0 } => StatusReason.ChangeNotTested,
+        { LowersRisk: true, MissingLimits.Count: > 0 } => StatusReason.LimitMissing,
+        { LowersRisk: true } when basis != StatusReason.Checked => StatusReason.LowersRisk,
+        _ when basis == StatusReason.Checked && proposal.WithoutInherited is not null => StatusReason.InheritedBreach,
         _ => basis,
     };
 
-    private static CellReason FindReason(EvaluatedCell cell)
+    private static StatusReason FindReason(EvaluatedCell cell)
     {
         // Most cells of a large sweep have no rows, and need no review.
         var open = cell.Checks.Count == 0
@@ -101,35 +103,35 @@ internal static class Gate
             : Review(cell).Open.Max(result => (CaseOutcome?)result.Outcome);
         if (cell.Verdict == Verdict.Fail)
         {
-            return open == CaseOutcome.Undecided ? CellReason.TimeStep : FindFailure(cell);
+            return open == CaseOutcome.Undecided ? StatusReason.TimeStep : FindFailure(cell);
         }
 
         if (cell.Change is { Untested.Count: > 0 })
         {
-            return CellReason.ChangeNotTested;
+            return StatusReason.ChangeNotTested;
         }
 
         if (cell.Verdict == Verdict.Undecided)
         {
-            return cell.LacksConfirmation ? CellReason.NotConfirmed : CellReason.Inconclusive;
+            return cell.LacksConfirmation ? StatusReason.NotConfirmed : StatusReason.Inconclusive;
         }
 
         return open switch
         {
-            CaseOutcome.Undecided => CellReason.TimeStep,
-            CaseOutcome.NotTested => CellReason.HiddenLoss,
-            CaseOutcome.Conditional => CellReason.Condition,
-            _ when !cell.IsTested => CellReason.AttackBlocked,
-            null => CellReason.Checked,
-            _ => CellReason.NotChecked,
+            CaseOutcome.Undecided => StatusReason.TimeStep,
+            CaseOutcome.NotTested => StatusReason.HiddenLoss,
+            CaseOutcome.Conditional => cell.MissingLimits.Any() ? StatusReason.LimitMissing : StatusReason.Condition,
+            _ when !cell.IsTested => StatusReason.AttackBlocked,
+            null => StatusReason.Checked,
+            _ => StatusReason.NotChecked,
         };
     }
 
-    private static CellReason FindFailure(EvaluatedCell cell) => cell switch
+    private static StatusReason FindFailure(EvaluatedCell cell) => cell switch
     {
-        _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => CellReason.Breach,
-        { AttackVerdict: Verdict.Fail } => CellReason.Attack,
-        _ when cell.Limits.Any(limit => limit.Margin < 0) => CellReason.Breach,
-        _ => CellReason.StressCase,
+        _ when cell.Limits.Any(limit => limit.Verdict == Verdict.Fail) => StatusReason.Breach,
+        { AttackVerdict: Verdict.Fail } => StatusReason.Attack,
+        _ when cell.Limits.Any(limit => limit.Margin < 0) => StatusReason.Breach,
+        _ => StatusReason.StressCase,
     };
 }

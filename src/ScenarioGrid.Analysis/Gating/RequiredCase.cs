@@ -100,6 +100,10 @@ internal sealed record RequiredCase(CaseId Id, CaseRequest Request, Estimate[] C
     public CaseCheck Withhold(PassCheck check, CaseOutcome outcome, Finding reason) =>
         new(Id, check, outcome) { Reason = reason with { Parent = Id.StressCase } };
 
+    /// <summary>Returns the result of a check that asks for further limits.</summary>
+    public CaseCheck AskForLimits(PassCheck check, IReadOnlyList<Finding> missing) =>
+        new(Id, check, CaseOutcome.Conditional) { MissingLimits = missing };
+
     private static RequiredCase FromTactic(Campaign campaign, CaseId id, AttackCaseResult tactic)
     {
         var request = new CaseRequest(tactic.Settings, tactic.Profit.Paths)

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Statistics;
+
 namespace ScenarioGrid.Analysis.Gating;
 
 /// <summary>The facts about a run that restrict the verdicts of all its configurations.</summary>
@@ -8,10 +10,10 @@ namespace ScenarioGrid.Analysis.Gating;
 internal readonly record struct RunScope(bool HasLimits, bool IsDraft, bool IsFinished, bool IsDisputed)
 {
     /// <summary>The reason that replaces every result except a failure, or null if the results are final.</summary>
-    public CellReason? ProvisionalReason => this switch
+    public StatusReason? ProvisionalReason => this switch
     {
-        { IsDisputed: true } => CellReason.Disputed,
-        { IsFinished: false } => CellReason.Unfinished,
+        { IsDisputed: true } => StatusReason.Disputed,
+        { IsFinished: false } => StatusReason.Unfinished,
         _ => null,
     };
 }

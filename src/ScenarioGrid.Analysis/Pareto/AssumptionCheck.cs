@@ -38,9 +38,24 @@ public sealed record AssumptionCheck(long Cell, bool Holds)
     /// <summary>The input on which the pass depends most, or null if it has not been sought.</summary>
     public PassCondition? Condition { get; init; }
 
+    /// <summary>
+    /// The inputs on which the pass depends, most important first. It is empty until they are sought.
+    /// </summary>
+    public IReadOnlyList<AssumedRange> LeadingInputs { get; init; } = [];
+
+    /// <summary>True if every limit holds once <see cref="LeadingInputs"/> are known to have their stated values.
+    /// </summary>
+    public bool LeadersSuffice { get; init; }
+
+    /// <summary>The estimate of the limit under the same conditions in the other compared cell, or null.</summary>
+    public VariedFigure? Compared { get; init; }
+
     /// <summary>The reason why plausible values could not be simulated, or null.</summary>
     public string? Error { get; init; }
 }
+
+/// <summary>The estimate of a limit's statistic in one cell when the assumed inputs vary.</summary>
+public sealed record VariedFigure(long Cell, double Value, bool Holds);
 
 /// <summary>An assumed input and its plausible values, in base units.</summary>
 /// <param name="Owners">The names of the instances, attacks or shocks that share the input.</param>
@@ -52,6 +67,9 @@ public sealed record AssumedRange(IReadOnlyList<string> Owners, string Parameter
 {
     /// <summary>The name of the first owner's input, such as "pool.refillTime".</summary>
     public string Key => $"{Owners[0]}.{Parameter}";
+
+    /// <summary>Returns true if another range varies the same input of any owner.</summary>
+    public bool Overlaps(AssumedRange other) => Parameter == other.Parameter && Owners.Intersect(other.Owners).Any();
 }
 
 /// <summary>The influence of an assumed input on the measure of a limit.</summary>

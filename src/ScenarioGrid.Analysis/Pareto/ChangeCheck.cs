@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Checks;
+
 namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>The reason why a run is no evidence about a change.</summary>
@@ -41,6 +43,9 @@ public sealed record ChangeCheck(long Cell, IReadOnlyList<UntestedChange> Untest
 
     /// <summary>True if the changes lower the risk and worsen no limited measure, or null if not compared.</summary>
     public bool? LowersRisk { get; init; }
+
+    /// <summary>The losses of a change that lowers the risk which still need a limit.</summary>
+    public IReadOnlyList<Finding> MissingLimits { get; init; } = [];
 
     /// <summary>True if the changes lower a lender's risk, and only loans that exist today are simulated.</summary>
     public bool HasOnlyExistingLoans { get; init; }

@@ -83,13 +83,17 @@ public sealed record EvaluatedCell(
     public IReadOnlyList<string> InfeasibleAttacks { get; init; } = [];
 
     /// <summary>The reason why a check found that the scenario hides a loss, or null.</summary>
-    public Finding? HiddenLoss => FindReason(CaseOutcome.NotTested);
+    public Finding? HiddenLoss => ListReasons(CaseOutcome.NotTested).FirstOrDefault();
+
+    /// <summary>The findings on the limits that the cell needs in order to pass.</summary>
+    internal IEnumerable<Finding> MissingLimits => Objections.SelectMany(result => result.MissingLimits)
+        .Concat(Change?.MissingLimits ?? []).Select(finding => finding with { Cell = Index });
 
     /// <summary>The comparison with the current configuration, or null if none was made.</summary>
     public ChangeCheck? Change { get; init; }
 
     /// <summary>True if the cell is a proposal that is adopted whether or not it meets the limits.</summary>
-    public bool IsRiskReduction => Change is { LowersRisk: true, Untested.Count: 0 };
+    public bool IsRiskReduction => Change is { LowersRisk: true, Untested.Count: 0, MissingLimits.Count: 0 };
 
     /// <summary>The indices of the limits whose breach this proposal inherits from the current configuration.</summary>
     public IReadOnlyList<int> InheritedLimits { get; init; } = [];
@@ -145,11 +149,14 @@ public sealed record EvaluatedCell(
     /// <summary>The stress cases that clearly break the cell, as they are written or with a searched tactic.</summary>
     public IEnumerable<StressCaseResult> BrokenCases => StressCases.Where(result => result.Fails);
 
-    /// <summary>Returns the first reason that an objection with some outcome states, or null.</summary>
-    public Finding? FindReason(CaseOutcome outcome) =>
-        Objections.FirstOrDefault(result => result.Outcome == outcome)?.Reason is { } reason
-            ? reason with { Cell = Index }
-            : null;
+    /// <summary>Returns the first reason that a check states against the cell, or null.</summary>
+    public Finding? FindObjection() =>
+        HiddenLoss ?? ListReasons(CaseOutcome.Conditional).Concat(MissingLimits).FirstOrDefault();
+
+    /// <summary>Returns the reasons that the objections with some outcome state, apart from missing limits.</summary>
+    internal IEnumerable<Finding> ListReasons(CaseOutcome outcome) => Objections
+        .Where(result => result.Outcome == outcome).Select(result => result.Reason).OfType<Finding>()
+        .Select(reason => reason with { Cell = Index });
 
     private bool HasObjection(CaseOutcome outcome) => Objections.Any(result => result.Outcome == outcome);
 }

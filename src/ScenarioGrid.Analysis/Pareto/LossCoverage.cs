@@ -19,7 +19,7 @@ internal static class LossCoverage
         var limits = campaign.Limits.Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
         var terms = limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit))
             .Where(term => campaign.Measures[term.Term].Case == loss.Case);
-        var coveredBy = loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];
+        var coveredBy = ListCovering(loss);
         var covering = terms.Where(
             term => Covers(campaign, campaign.Measures[term.Term], term.AdverseSign, loss, coveredBy));
         var limited = covering.Select(term => campaign.Instances[campaign.Measures[term.Term].Instance]).ToList();
@@ -30,6 +30,13 @@ internal static class LossCoverage
         var coversAllSources = owner.Slots.Values.Any(sources => sources.Count > 0 && sources.All(names.Contains));
         return coversAllSources || limited.Exists(instance => !Uses(owner, instance));
     }
+
+    /// <summary>Returns true if an upper limit on another measure covers a loss, in whichever named case.</summary>
+    public static bool Covers(Campaign campaign, MeasureSpec limited, MeasureSpec loss) =>
+        Covers(campaign, limited, adverseSign: 1, loss, ListCovering(loss));
+
+    private static IReadOnlyList<string> ListCovering(MeasureSpec loss) =>
+        loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];
 
     private static double GetIgnoredShare(LimitSpec limit)
     {

@@ -100,8 +100,10 @@ internal sealed class BufferCheck : IPassCheck
         var reason = new Finding(FindingCode.BufferExhausted, FindingSeverity.Error)
             .With("exhaustedShare", exhaustedShare)
             .With("mean", GetValue(largest, "mean"));
-        var remainder = campaign.Measures[largest].Name;
-        return required.Withhold(Check, CaseOutcome.NotTested, reason with { Subject = remainder });
+        var remainder = campaign.Measures[largest];
+        var missing = MissingLimit.Create(campaign, remainder, statistic, GetValue(largest, statistic));
+        return required.Withhold(
+            Check, CaseOutcome.NotTested, reason with { Subject = remainder.Name, Missing = missing });
     }
 
     /// <summary>The index of a limit, and those of the measures of its buffer's balance and remainders.</summary>

@@ -34,6 +34,9 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
 
     public EvaluatedCell Cell => cell;
 
+    /// <summary>The result of the sweep, or null if the limits disregard an attack whose losses it contains.</summary>
+    public CellResult? SweptResult => state.Evidence.ExcludedAttacks.Count == 0 ? state.GetResult(cell.Index) : null;
+
     /// <summary>The number of cells, including those that were added after the sweep.</summary>
     public long CellCount => state.Grid.Count;
 

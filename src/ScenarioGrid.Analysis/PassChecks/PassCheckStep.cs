@@ -28,8 +28,8 @@ internal sealed class PassCheckStep : IDecisionStep
     public static PassCheckStep HiddenLosses { get; } = new(
         "hidden losses",
         [
-            new CoverageCheck(), new AttackCheck(), new DataCheck(), new BufferCheck(), new HorizonCheck(),
-            new PeakCheck(), new RouteCheck(),
+            new LossCheck(), new RouteCheck(), new CoverageCheck(), new AttackCheck(), new DataCheck(),
+            new BufferCheck(), new HorizonCheck(), new PeakCheck(),
         ],
         FindShownCells);
 

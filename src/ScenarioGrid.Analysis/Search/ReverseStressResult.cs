@@ -56,5 +56,5 @@ public sealed record ReverseStressResult
         FailedCases.Any(failed => failed.Distance < (Nearest?.Evaluation.Distance ?? double.PositiveInfinity));
 
     /// <summary>The status of the assessment, unless the test itself is incomplete.</summary>
-    public RunStatus Status => Assessment.Status.GivenProgress(isFinished: !IsIncomplete, disputedCells: 0);
+    public RunStatus Status => IsIncomplete ? RunStatus.Incomplete : Assessment.Status;
 }

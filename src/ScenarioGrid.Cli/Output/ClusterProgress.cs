@@ -70,10 +70,10 @@ internal sealed class ClusterProgress(Terminal terminal)
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } text } ? $": {text}" : "";
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
-        var undecided = status.Undecided > 0 ? Invariant($", {status.Undecided} undecided") : "";
+        var open = status.Open > 0 ? Invariant($", {status.Open} open") : "";
         return Invariant($"{status.Campaign} {FormatState(status.State)}{duration}: ")
             + Invariant($"{status.Done}/{status.Cells} configurations, ")
-            + Invariant($"{status.Failed} failed{disputed}{passing}{undecided}{repeated}{hash}{reason}")
+            + Invariant($"{status.Failed} failed{disputed}{passing}{open}{repeated}{hash}{reason}")
             + $"; status: {status.Status.ToCode()}";
     }
 

@@ -35,8 +35,8 @@ internal static class ExitCode
     /// <summary>The cluster accepts no more work at the moment.</summary>
     public const int Busy = 75;
 
-    /// <summary>The result is conditional, undecided or not tested.</summary>
-    public const int Undecided = 98;
+    /// <summary>The result is open.</summary>
+    public const int Open = 98;
 
     /// <summary>A limit is exceeded.</summary>
     public const int LimitViolated = 99;
@@ -51,7 +51,7 @@ internal static class ExitCode
     {
         RunStatus.Pass or RunStatus.NoLimits => Ok,
         RunStatus.Fail => LimitViolated,
-        RunStatus.Conditional or RunStatus.Undecided or RunStatus.NotTested => Undecided,
+        RunStatus.Open => Open,
         _ => Failed,
     };
 
@@ -61,14 +61,14 @@ internal static class ExitCode
         MonitorState.Pass => Ok,
         MonitorState.Fail => LimitViolated,
         MonitorState.Error => Failed,
-        _ => Undecided,
+        _ => Open,
     };
 
     /// <summary>Returns the exit code for several runs. The order of precedence is 1, 99, 98, 0.</summary>
     public static int FromStatuses(IEnumerable<RunStatus> statuses)
     {
         var codes = statuses.Select(FromStatus).ToHashSet();
-        return new[] { Failed, LimitViolated, Undecided }.FirstOrDefault(codes.Contains, Ok);
+        return new[] { Failed, LimitViolated, Open }.FirstOrDefault(codes.Contains, Ok);
     }
 
     /// <summary>Returns the exit code for a cluster that cannot be used.</summary>

@@ -130,7 +130,6 @@ internal static class MonitorPrinter
     {
         MonitorState.Pass => new("PASS", Verdict.Pass),
         MonitorState.Fail or MonitorState.Error => new(state.ToString().ToUpperInvariant(), Verdict.Fail),
-        MonitorState.NotTested => new("NOT TESTED", Verdict.Undecided),
         _ => new(state.ToString().ToUpperInvariant(), Verdict.Undecided),
     };
 

@@ -165,6 +165,7 @@ internal static class OutcomePrinter
             json.WritePropertyName("onFrontier");
             JsonSerializer.Serialize(json, data.IsOnFrontier(cell.Index));
             json.WriteString("runStatus", data.Assessment.Status.ToCode());
+            json.WriteString("runReason", data.Assessment.Reason.ToCode());
             json.WriteEndObject();
         }
 

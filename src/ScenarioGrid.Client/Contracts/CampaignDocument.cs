@@ -19,20 +19,20 @@ namespace ScenarioGrid.Client.Contracts;
 /// <param name="Passing">
 /// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
 /// </param>
-/// <param name="Undecided">
-/// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is
-/// null.
+/// <param name="Open">
+/// Number of open cells, apart from those that hold so far. Null whenever <paramref name="Passing"/> is null.
 /// </param>
-/// <param name="Status">
-/// The verdict: pass, conditional, fail, undecided, not-tested, disputed, incomplete or no-limits.
-/// </param>
+/// <param name="StatusReason">The reason for <see cref="Status"/>.</param>
 /// <param name="Layout">Hash of the names and order of the values in each result.</param>
 public sealed record CampaignDocument(
     string Campaign, string Owner, CampaignState State, long Cells, long Done, long Failed,
     Dictionary<string, long> Counts, string? Reason, string? ResultHash, DateTimeOffset Submitted,
-    DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Undecided, RunStatus Status,
+    DateTimeOffset? Ended, string Engine, Priority Priority, long? Passing, long? Open, StatusReason StatusReason,
     string? Layout = null) : ApiDocument
 {
+    /// <summary>The verdict: pass, fail, open, disputed, incomplete or no-limits.</summary>
+    public RunStatus Status => StatusReason.GetStatus();
+
     /// <summary>The ready and running tasks, or null if the campaign has ended.</summary>
     public TaskProgress? Tasks { get; init; }
 
@@ -47,7 +47,7 @@ public sealed record CampaignDocument(
         return new(
             status.Campaign, status.Owner, status.State, status.Cells, status.Done, status.Failed, status.Counts,
             status.Reason, status.ResultHash, submitted, ended, status.Engine, status.Priority, status.Passing,
-            status.Undecided, status.Status, status.Layout)
+            status.Open, status.StatusReason, status.Layout)
         {
             Tasks = status.Tasks,
             FirstCells = status.FirstCells,
@@ -57,7 +57,7 @@ public sealed record CampaignDocument(
     /// <summary>Converts the document back to a status.</summary>
     public CampaignStatus ToStatus() => new(
         Campaign, Owner, State, Cells, Done, Failed, Counts, Reason, ResultHash, Submitted.ToUnixTimeMilliseconds(),
-        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Undecided, Status, Layout)
+        Ended?.ToUnixTimeMilliseconds() ?? 0, Engine, Priority, Passing, Open, StatusReason, Layout)
     {
         Tasks = Tasks,
         FirstCells = FirstCells,

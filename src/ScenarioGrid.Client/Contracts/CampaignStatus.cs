@@ -40,12 +40,11 @@ public enum CampaignState
 /// <param name="Passing">
 /// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
 /// </param>
-/// <param name="Undecided">
-/// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <paramref name="Passing"/> is
-/// null.
+/// <param name="Open">
+/// Number of open cells, apart from those that hold so far. Null whenever <paramref name="Passing"/> is null.
 /// </param>
-/// <param name="AuditedStatus">
-/// The status that the last audit derived from the results. Use <see cref="Status"/> for the verdict.
+/// <param name="AuditedReason">
+/// The reason that the last audit derived from the results. Use <see cref="Status"/> for the verdict.
 /// </param>
 /// <param name="Layout">Hash of the names and order of the values in each result.</param>
 [GenerateSerializer]
@@ -57,8 +56,8 @@ public sealed record CampaignStatus(
     [property: Id(6)] Dictionary<string, long> Counts, [property: Id(7)] string? Reason,
     [property: Id(8)] string? ResultHash, [property: Id(9)] long SubmittedMs, [property: Id(10)] long EndedMs,
     [property: Id(11)] string Engine, [property: Id(12)] Priority Priority,
-    [property: Id(13)] long? Passing = null, [property: Id(14)] long? Undecided = null,
-    [property: Id(15)] RunStatus AuditedStatus = RunStatus.Incomplete, [property: Id(16)] string? Layout = null)
+    [property: Id(13)] long? Passing = null, [property: Id(14)] long? Open = null,
+    [property: Id(15)] StatusReason AuditedReason = StatusReason.Unfinished, [property: Id(16)] string? Layout = null)
 {
     /// <summary>The ready and running tasks, or null if the campaign has ended.</summary>
     [Id(17)]
@@ -69,7 +68,10 @@ public sealed record CampaignStatus(
     public long[]? FirstCells { get; init; }
 
     /// <summary>The verdict of the campaign.</summary>
-    public RunStatus Status => AuditedStatus.GivenProgress(State == CampaignState.Completed, DisputedCells);
+    public RunStatus Status => StatusReason.GetStatus();
+
+    /// <summary>The reason for the verdict.</summary>
+    public StatusReason StatusReason => AuditedReason.GivenProgress(State == CampaignState.Completed, DisputedCells);
 
     /// <summary>Number of path-ticks computed for accepted results and running tasks, in all phases.</summary>
     public long PathTicks => GetPhases().Sum(phase => phase.PathTicks) + (Tasks?.UnfinishedPathTicks ?? 0);

@@ -27,11 +27,14 @@ public sealed record MonitorEntry(
     public string? Run { get; init; }
 
     /// <summary>
-    /// The verdict of the run, or null if no run has completed. It can be a pass although <see cref="State"/> is not,
-    /// because the data is stale or awaits confirmation.
+    /// The reason for the verdict of the run, or null if no run has completed. The run can pass although
+    /// <see cref="State"/> is no pass, because the data is stale or awaits confirmation.
     /// </summary>
     [Id(7)]
-    public RunStatus? RunStatus { get; init; }
+    public StatusReason? RunReason { get; init; }
+
+    /// <summary>The status to which <see cref="RunReason"/> belongs.</summary>
+    public RunStatus? RunStatus => RunReason?.GetStatus();
 
     /// <summary>The snapshots on which the entry rests.</summary>
     [Id(8)]

@@ -18,11 +18,8 @@ public enum MonitorState
     /// <summary>The current configuration exceeds a limit at 95 % confidence.</summary>
     Fail,
 
-    /// <summary>The current configuration neither clearly meets nor clearly exceeds its limits.</summary>
-    Undecided,
-
-    /// <summary>The limits are met, but an attack is infeasible because of how the scenario is set up.</summary>
-    NotTested,
+    /// <summary>The current configuration is not shown to pass or to fail, or the data awaits confirmation.</summary>
+    Open,
 
     /// <summary>The data is older than the monitor allows, or the latest refresh of an instance has failed.</summary>
     Stale,
@@ -35,9 +32,4 @@ public enum MonitorState
 
     /// <summary>The monitor is paused and evaluates nothing.</summary>
     Paused,
-
-    /// <summary>
-    /// The limits are met at the stated values, but not when the assumed inputs vary, or the data awaits confirmation.
-    /// </summary>
-    Conditional,
 }

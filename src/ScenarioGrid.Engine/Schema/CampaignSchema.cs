@@ -63,12 +63,12 @@ public sealed partial class CampaignSchema
             ("campaign", Pattern("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}", "Name of the campaign and of its run folders.")),
             ("description",
                 new JsonObject { ["type"] = "string", ["description"] = "Description shown in the report." }),
-            ("draft", Switch("The file still has placeholder values, so the run is at best conditional.")),
+            ("draft", Switch("The file still has placeholder values, so the run is at best open.")),
             ("missing", new JsonObject
             {
                 ["type"] = "array",
                 ["items"] = new JsonObject { ["type"] = "string" },
-                ["description"] = "Facts that the sources lack. With any of them, the run is at best conditional.",
+                ["description"] = "Facts that the sources lack. With any of them, the run is at best open.",
             }),
             (CampaignAdjustments.Key, Adjustments()),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
@@ -82,7 +82,7 @@ public sealed partial class CampaignSchema
             ("presets", Presets()),
             ("uncertainties", Uncertainties()),
             (AssumptionBinder.Key, Levels("Other plausible values of inputs that are guesses. If a limit breaks "
-                + "within their ranges, the status is conditional.")),
+                + "within their ranges, the status is open.")),
             ("current", Current()),
             ("change", StepLimits()),
             ("labels", Labels()),

@@ -15,10 +15,7 @@ public enum RunStatus
     [JsonStringEnumMemberName("incomplete")]
     Incomplete,
 
-    /// <summary>
-    /// Every limit is met at 95 % confidence and also when the assumed inputs vary, and the scenario lets every attack
-    /// take effect.
-    /// </summary>
+    /// <summary>Every limit is met at 95 % confidence, and every check holds.</summary>
     [JsonStringEnumMemberName("pass")]
     Pass,
 
@@ -26,15 +23,9 @@ public enum RunStatus
     [JsonStringEnumMemberName("fail")]
     Fail,
 
-    /// <summary>
-    /// No limit is clearly exceeded, but a confidence interval contains its limit or there is no data.
-    /// </summary>
-    [JsonStringEnumMemberName("undecided")]
-    Undecided,
-
-    /// <summary>The scenario ends before its losses, makes an attack infeasible or does not test a change.</summary>
-    [JsonStringEnumMemberName("not-tested")]
-    NotTested,
+    /// <summary>Neither a pass nor a failure is shown. The <see cref="StatusReason"/> says what is lacking.</summary>
+    [JsonStringEnumMemberName("open")]
+    Open,
 
     /// <summary>Silos computed different results for the same cell, and no third silo has decided.</summary>
     [JsonStringEnumMemberName("disputed")]
@@ -43,34 +34,12 @@ public enum RunStatus
     /// <summary>The campaign sets no limits, so nothing can pass or fail.</summary>
     [JsonStringEnumMemberName("no-limits")]
     NoLimits,
-
-    /// <summary>
-    /// The limits are met at the stated values, but not when the assumed inputs vary, or the campaign is a draft.
-    /// </summary>
-    [JsonStringEnumMemberName("conditional")]
-    Conditional,
 }
 
 /// <summary>Operations on <see cref="RunStatus"/>.</summary>
 public static class RunStatusExtensions
 {
-    /// <summary>Returns the name that machine-readable output uses, such as <c>not-tested</c>.</summary>
+    /// <summary>Returns the name that machine-readable output uses, such as <c>no-limits</c>.</summary>
     public static string ToCode(this RunStatus status) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(status.ToString());
-
-    /// <summary>Returns the status of a run, given the status that its results alone would have.</summary>
-    /// <param name="status">The status that follows from the results.</param>
-    /// <param name="isFinished">
-    /// True if the run has completed. On a cluster, this includes the cells that a second silo recomputes as a check.
-    /// </param>
-    /// <param name="disputedCells">The number of cells on which silos disagree.</param>
-    public static RunStatus GivenProgress(this RunStatus status, bool isFinished, long disputedCells)
-    {
-        if (disputedCells > 0)
-        {
-            return RunStatus.Disputed;
-        }
-
-        return isFinished ? status : RunStatus.Incomplete;
-    }
 }

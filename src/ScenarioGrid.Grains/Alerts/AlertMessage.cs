@@ -66,8 +66,7 @@ internal sealed record AlertMessage(string Text, string Type, DateTimeOffset Tim
     /// <summary>Returns the JSON form, which follows the conventions of the HTTP API.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, ApiDocuments.Options);
 
-    public static string Describe(MonitorState state) =>
-        state == MonitorState.NotTested ? "not tested" : state.ToString().ToLowerInvariant();
+    public static string Describe(MonitorState state) => state.ToString().ToLowerInvariant();
 
     /// <summary>Returns the headlines, the reason and the warnings, with the cause of the alert first.</summary>
     private static List<string> Explain(MonitorEntry entry)

@@ -161,9 +161,9 @@ internal sealed class CampaignLifecycle(
             State = CampaignState.Completed,
             ResultHash = audit.Hash,
             FaultySilosAtDecision = isUndisputed ? ledger.FaultySilos.Count : null,
-            AuditedStatus = audit.Assessment.Status,
+            AuditedReason = audit.Assessment.Reason,
             Passing = audit.HasLimits ? audit.Assessment.Counts.Passing : null,
-            Undecided = audit.HasLimits ? audit.Assessment.Counts.Undecided : null,
+            Open = audit.HasLimits ? audit.Assessment.Counts.Open : null,
         });
         services.Log.LogInformation(
             "campaign {Campaign} is completed: {Cells} configurations, sha256 {Hash}",

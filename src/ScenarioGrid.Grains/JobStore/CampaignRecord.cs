@@ -42,8 +42,8 @@ public sealed record CampaignRecord(
     /// <summary>SHA-256 of the results in cell order, without their error texts. Null until completed.</summary>
     public string? ResultHash { get; init; }
 
-    /// <summary>The status that the last audit derived from the results.</summary>
-    public RunStatus AuditedStatus { get; init; }
+    /// <summary>The reason that the last audit derived from the results.</summary>
+    public StatusReason AuditedReason { get; init; }
 
     /// <summary>
     /// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
@@ -51,10 +51,9 @@ public sealed record CampaignRecord(
     public long? Passing { get; init; }
 
     /// <summary>
-    /// Number of cells that neither clearly pass nor clearly fail the limits. Null whenever <see cref="Passing"/> is
-    /// null.
+    /// Number of open cells, apart from those that hold so far. Null whenever <see cref="Passing"/> is null.
     /// </summary>
-    public long? Undecided { get; init; }
+    public long? Open { get; init; }
 
     /// <summary>Time at which the campaign ended, or 0 if it has not ended.</summary>
     public long EndedMs { get; init; }
@@ -105,7 +104,7 @@ public sealed record CampaignRecord(
         var failed = counts.GetValueOrDefault(CounterNames.Failed);
         return new CampaignStatus(
             Id, Owner, State, Cells, done, failed, counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
-            Passing, Undecided, AuditedStatus, Layout)
+            Passing, Open, AuditedReason, Layout)
         {
             FirstCells = FirstCells,
         };

@@ -249,7 +249,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         {
             State = CampaignState.Running, IsRetrying = true,
             HasFailedDecision = false,
-            Reason = null, ResultHash = null, Passing = null, Undecided = null,
+            Reason = null, ResultHash = null, Passing = null, Open = null,
             EndedMs = 0,
         };
         var admission = new StoreEffect.Put(

@@ -72,7 +72,7 @@ internal sealed class CampaignRuns(
         var state = decision.GetState(evidence);
         var assessment = decision.Assess(evidence, isFinished: true, status.DisputedCells);
         return run.IsSweep
-            ? new RunProgress.Completed(status.Status, RunSummaries.DescribeRecommendation(assessment, state), [])
+            ? new RunProgress.Completed(assessment.Reason, RunSummaries.DescribeRecommendation(assessment, state), [])
             : RunSummaries.DescribeEvaluation(assessment, state);
     }
 

@@ -109,9 +109,9 @@ internal static class ConfirmationRules
     /// <summary>Limits the verdict after an event that may well be real, or after a jump if that is null.</summary>
     private static RunProgress.Completed Withhold(MonitorRecord monitor, RunProgress.Completed outcome, string? cause)
     {
-        var previous = cause is null ? monitor.GetLastVerdict() : RunStatus.Pass;
-        RunStatus[] candidates = [outcome.Status, RunStatus.Conditional, previous];
-        var status = candidates.MaxBy(MonitorRules.GetSeverity);
+        var previous = cause is null ? monitor.GetLastVerdict() : StatusReason.Checked;
+        StatusReason[] candidates = [outcome.Reason, StatusReason.Condition, previous];
+        var worst = candidates.MaxBy(MonitorRules.GetSeverity);
         var advice = cause is null
             ? "the data has jumped; replace it if it is wrong, or confirm it"
             : $"{cause}; wait until that ends, or check that the campaign allows for it and confirm it";
@@ -120,9 +120,9 @@ internal static class ConfirmationRules
         var command = FormattableString.Invariant(
             $"scenariogrid monitor resume {monitor.Definition.Name} --confirm {monitor.Entries + 1}");
         var summary = $"a better verdict is withheld, because {advice} with '{command}'";
-        return status == outcome.Status
+        return worst == outcome.Reason
             ? outcome
-            : outcome with { Status = status, Summary = summary, Withheld = outcome.Status };
+            : outcome with { Reason = worst, Summary = summary, Withheld = outcome.Reason };
     }
 
     private static InputBaseline ToBaseline(InputReading reading)

@@ -21,7 +21,7 @@ internal sealed class MonitorGauges : IDisposable
         Meter.CreateObservableGauge("scenariogrid.active_monitors", () => _reports.Count, null,
             "Monitors whose grains are active on this silo.");
         Meter.CreateObservableGauge("scenariogrid.monitor_state", () => Measure(GetState), null,
-            "0 pending, 1 pass, 2 fail, 3 undecided, 4 not tested, 5 stale, 6 error, 7 paused, 8 conditional.");
+            "0 pending, 1 pass, 2 fail, 3 open, 4 stale, 5 error, 6 paused.");
         Meter.CreateObservableGauge("scenariogrid.monitor_measure", () => MeasureLimits(limit => limit.Value), null,
             "Latest estimate of the measure of a limit, in base units.");
         Meter.CreateObservableGauge("scenariogrid.monitor_limit", () => MeasureLimits(limit => limit.Limit), null,

@@ -171,7 +171,7 @@ internal sealed record MonitorRecord
 
     /// <summary>The verdict that stands while the better one of the latest run is withheld, or null.</summary>
     [Id(36)]
-    public RunStatus? HeldVerdict { get; init; }
+    public StatusReason? HeldVerdict { get; init; }
 
     /// <summary>The realised losses and the dollar prices that the receivers know of, by instance and figure.</summary>
     [Id(37)]
@@ -197,7 +197,7 @@ internal sealed record MonitorRecord
     }
 
     /// <summary>Returns the verdict that the latest evaluation reported, or a pass before the first.</summary>
-    public RunStatus GetLastVerdict() => HeldVerdict ?? LastEvaluation?.RunStatus ?? RunStatus.Pass;
+    public StatusReason GetLastVerdict() => HeldVerdict ?? LastEvaluation?.RunReason ?? StatusReason.Checked;
 
     /// <summary>Returns the identity under which the monitor works. It has no rights to the data of other owners.
     /// </summary>

@@ -125,8 +125,8 @@ internal static class MonitorRules
         this MonitorRecord monitor, RunProgress.Completed outcome, string[] changes, DateTimeOffset now)
     {
         var run = monitor.Evaluation!;
-        var previousStatus = monitor.GetLastVerdict();
-        var isNewVerdict = outcome.Status != previousStatus;
+        var deterioration = GetSeverity(outcome.Reason) - GetSeverity(monitor.GetLastVerdict());
+        var isNewVerdict = deterioration != 0;
         string[] worsening = isNewVerdict ? [] : [.. monitor.DescribeWorsening(outcome.Limits)];
         var events = NewsRules.Abridge([.. outcome.Headlines, .. worsening]);
         string[] headlines = [.. events, .. monitor.Interventions];
@@ -145,7 +145,7 @@ internal static class MonitorRules
         var entry = next.CreateEntry(MonitorEntryKind.Evaluation, state, reason, now) with
         {
             Run = run.Id,
-            RunStatus = outcome.Withheld ?? outcome.Status,
+            RunReason = outcome.Withheld ?? outcome.Reason,
             Inputs = run.Inputs,
             Limits = outcome.Limits,
             Changes = changes,
@@ -159,7 +159,7 @@ internal static class MonitorRules
         next = next.Remember(outcome, isNews, now).Append(entry, alwaysAlerts: isNews) with
         {
             LastEvaluation = entry,
-            HeldVerdict = outcome.Withheld is null ? null : outcome.Status,
+            HeldVerdict = outcome.Withheld is null ? null : outcome.Reason,
         };
         if (!isNews && state == monitor.State)
         {
@@ -171,7 +171,7 @@ internal static class MonitorRules
             return next.CancelSweep("a later evaluation has passed", now);
         }
 
-        var needsSweep = worsening.Length > 0 || GetSeverity(outcome.Status) > GetSeverity(previousStatus);
+        var needsSweep = worsening.Length > 0 || deterioration > 0;
         if (!next.HasSweep || !needsSweep || outcome.Withheld is not null)
         {
             return next;
@@ -245,7 +245,7 @@ internal static class MonitorRules
         var entry = monitor.CreateEntry(MonitorEntryKind.Sweep, monitor.State, Shorten(reason), now) with
         {
             Run = failure is { Exists: false } ? null : monitor.Sweep!.Id,
-            RunStatus = completed?.Status,
+            RunReason = completed?.Reason,
             Inputs = monitor.Sweep!.Inputs,
         };
         return monitor.Append(entry, alwaysAlerts: true) with { Sweep = null, LastSweep = entry };
@@ -420,20 +420,18 @@ internal static class MonitorRules
     public static MonitorState ToState(RunStatus status) => status switch
     {
         RunStatus.Pass => MonitorState.Pass,
-        RunStatus.Conditional => MonitorState.Conditional,
         RunStatus.Fail => MonitorState.Fail,
-        RunStatus.Undecided => MonitorState.Undecided,
-        RunStatus.NotTested => MonitorState.NotTested,
+        RunStatus.Open => MonitorState.Open,
         _ => MonitorState.Error,
     };
 
     /// <summary>Returns a rank that is higher for a worse verdict.</summary>
-    public static int GetSeverity(RunStatus status) => status switch
+    public static int GetSeverity(StatusReason reason) => reason switch
     {
-        RunStatus.Pass => 0,
-        RunStatus.Conditional => 1,
-        RunStatus.NotTested => 2,
-        RunStatus.Undecided => 3,
+        _ when reason.GetStatus() == RunStatus.Pass => 0,
+        _ when reason.IsConditional() => 1,
+        _ when reason.IsUntested() => 2,
+        _ when reason.IsUndecided() => 3,
         _ => 4,
     };
 }

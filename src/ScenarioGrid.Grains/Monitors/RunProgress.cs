@@ -18,18 +18,20 @@ internal abstract record RunProgress
     public sealed record Failed(string Reason, bool Exists = true) : RunProgress;
 
     /// <summary>A run with a verdict.</summary>
-    /// <param name="Status">The status that the audit recorded.</param>
+    /// <param name="Reason">The reason for the status that the audit recorded.</param>
     /// <param name="Summary">The explanation of the status, or the recommendation of a sweep.</param>
     /// <param name="Limits">The results of the limits. A sweep has none.</param>
-    public sealed record Completed(RunStatus Status, string Summary, LimitReading[] Limits) : RunProgress
+    public sealed record Completed(StatusReason Reason, string Summary, LimitReading[] Limits) : RunProgress
     {
+        public RunStatus Status => Reason.GetStatus();
+
         /// <summary>The warnings about the run and its inputs, most important first.</summary>
         public string[] Warnings { get; init; } = [];
 
         /// <summary>The new losses and depegs in the inputs, most important first.</summary>
         public string[] Headlines { get; init; } = [];
 
-        /// <summary>The better status of the run that unconfirmed inputs withhold, or null.</summary>
-        public RunStatus? Withheld { get; init; }
+        /// <summary>The better verdict of the run that unconfirmed inputs withhold, or null.</summary>
+        public StatusReason? Withheld { get; init; }
     }
 }

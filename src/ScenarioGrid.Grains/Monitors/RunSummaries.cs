@@ -37,7 +37,7 @@ internal static class RunSummaries
         var texts = reasons.DefaultIfEmpty(ReadingText.Describe(current.Reason))
             .Concat(campaign.Adjustments.Select(adjustment => adjustment.Text));
         var warnings = summary.Findings.Where(finding => IsWarning(finding, summary.Status));
-        return new RunProgress.Completed(summary.Status, string.Join("; ", texts), limits)
+        return new RunProgress.Completed(summary.Reason, string.Join("; ", texts), limits)
         {
             Warnings = [.. warnings.Select(finding => finding.ToString()).Distinct()],
         };

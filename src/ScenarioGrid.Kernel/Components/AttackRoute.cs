@@ -8,9 +8,6 @@ namespace ScenarioGrid.Kernel.Components;
 /// <param name="AnnualRate">The expected number of thefts per year.</param>
 public sealed record AttackRoute(string Name, string Needs, double? Takes, double? AnnualRate)
 {
-    /// <summary>The annual rate of attempts, if a defence stops some of them. Otherwise it is null.</summary>
-    public double? AttemptRate { get; init; }
-
     /// <summary>The most that a theft can take, if <see cref="Takes"/> is unknown. Null if nothing bounds it.</summary>
     public double? MaxTakes { get; init; }
 
@@ -35,9 +32,6 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
 
     /// <summary>A caveat for readers, or null.</summary>
     public string? Note { get; init; }
-
-    /// <summary>The stress input that stages the route, or null if no shock does.</summary>
-    public RouteTrigger? Trigger { get; init; }
 
     /// <summary>
     /// The measures and exact figures that a theft raises, such as "bridge.stolen". Null stands for all losses of the

@@ -103,9 +103,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             {
                 IsLostQuorum = true,
                 Harms = [$"{self.Name}.stolen", $"{self.Name}.captures"],
-                AttemptRate = SuccessProbability < 1 ? KeyCompromiseRate.TheftsPerYear(Keys) : null,
                 Note = isDelayed && MissProbability < 1 ? DelayNote : null,
-                Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, Keys.MinOperators),
             };
         }
 

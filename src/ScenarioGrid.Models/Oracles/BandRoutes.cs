@@ -61,7 +61,9 @@ internal static class BandRoutes
 
         if (lender.Start() is not IPairLender { Loans: var loans })
         {
-            return 0;
+            // A plug-in's lender has no known cash, so its debt stands for the amount that can be borrowed.
+            var stated = lender.FindValue("ltv") ?? lender.FindValue("liquidationThreshold");
+            return stated > 0 ? lender.FindValue("debt") * (1 - (1 - band) / stated) ?? 0 : 0;
         }
 
         var ltv = loans.BorrowLimit[0][0];

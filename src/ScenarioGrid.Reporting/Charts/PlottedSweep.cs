@@ -73,7 +73,7 @@ internal sealed class PlottedSweep
     /// <summary>Returns the colour of the gate's status. A configuration that it did not judge has none.</summary>
     public static Verdict? GetVerdict(ConfigurationSummary configuration) => configuration switch
     {
-        { Reason: CellReason.NotChecked or CellReason.NoLimits } => null,
+        { Reason: StatusReason.NotChecked or StatusReason.NoLimits } => null,
         { Status: RunStatus.Pass } => Verdict.Pass,
         { Status: RunStatus.Fail } => Verdict.Fail,
         _ => Verdict.Undecided,
@@ -92,7 +92,7 @@ internal sealed class PlottedSweep
     {
         var open = shown.Where(c => GetVerdict(c) == Verdict.Undecided).Select(c => ReadingText.Describe(c.Reason));
         var amber = open.Any() ? $" Amber: {string.Join(" or ", open.Distinct())}." : "";
-        return shown.Any(c => c.Reason == CellReason.NotChecked) ? $"{amber} Blue: not fully checked." : amber;
+        return shown.Any(c => c.Reason == StatusReason.NotChecked) ? $"{amber} Blue: not fully checked." : amber;
     }
 
     /// <summary>Returns the parameters in which two configurations differ.</summary>

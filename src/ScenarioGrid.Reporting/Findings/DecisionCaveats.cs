@@ -28,33 +28,35 @@ internal sealed class DecisionCaveats(
             var basis = data.Recommendation?.PrimaryObjective is { } first && summary.Counts.Total > 1
                 ? $"; ranked by {summary.Objectives[first].ShortLabel}"
                 : "";
-            yield return Caveat("no-limits", Open, $"No limits are set, so nothing can fail{basis}");
+            yield return Caveat(FindingCode.NoLimits, Open, $"No limits are set, so nothing can fail{basis}");
         }
 
         if (summary is { Reported.Role: CellRole.Closest, Limits.Count: > 1 } && reported.Status == RunStatus.Fail)
         {
             const string Detail = "The scenario counts before the stress cases.";
-            yield return Caveat("closest", Open, "Closest means the smallest breaches, not the fewest", Detail);
+            yield return Caveat(
+                FindingCode.Closest, Open, "Closest means the smallest breaches, not the fewest", Detail);
         }
 
-        if (reported.Reason == CellReason.LowersRisk || (cell.IsRiskReduction && !data.HoldsEveryCheck(cell)))
+        if (reported.Reason == StatusReason.LowersRisk || (cell.IsRiskReduction && !data.HoldsEveryCheck(cell)))
         {
             var basis = cell.Change is { HasOnlyExistingLoans: true } ? "Only existing loans are simulated." : "";
             yield return Caveat(
-                "lowers-risk", Why, "The proposal lowers the risk, so it need not meet the limits", basis);
+                FindingCode.LowersRisk, Why, "The proposal lowers the risk, so it need not meet the limits", basis);
         }
 
         foreach (var limit in cell.InheritedLimits)
         {
             var text = $"{summary.Limits[limit].Label} is breached today, and the proposal adds little or nothing";
-            yield return Caveat("inherited-breach", Why, text, DescribeSource(data.Campaign.Limits[limit].Measure))
+            yield return Caveat(
+                FindingCode.InheritedBreach, Why, text, DescribeSource(data.Campaign.Limits[limit].Measure))
                 .About(summary.Limits[limit].Expression, cell.Index);
         }
 
-        if (data.GetVerdict(cell).Basis == CellReason.NotConfirmed)
+        if (data.GetVerdict(cell).Basis == StatusReason.NotConfirmed)
         {
             const string Detail = "One of many alternatives can pass by chance.";
-            yield return Caveat("not-confirmed", Open, "Fresh paths do not confirm the result", Detail);
+            yield return Caveat(FindingCode.NotConfirmed, Open, "Fresh paths do not confirm the result", Detail);
         }
 
         if (data.Recommendation?.PrimaryObjective is { } primary && summary.Counts.Total > 1
@@ -63,13 +65,13 @@ internal sealed class DecisionCaveats(
             var goal = summary.Objectives[primary];
             var text = $"{goal.Label} has no finite value, so it did not guide the choice";
             const string Advice = "Remove the term that never ends, or measure it in a case in which it does.";
-            yield return Caveat("goal-not-finite", Open, text, advice: Advice).About(goal.Name, cell.Index);
+            yield return Caveat(FindingCode.GoalNotFinite, Open, text, advice: Advice).About(goal.Name, cell.Index);
         }
 
         foreach (var note in TimeStepText.GetWarnings(data.Campaign, data.Assessment))
         {
             var topic = TimeStepText.FindReason(data.Assessment) is null ? Warning : Background;
-            yield return Caveat("time-step-differs", topic, DescribeShorterTick(), note.Text, note.Advice);
+            yield return Caveat(FindingCode.TimeStepDiffers, topic, DescribeShorterTick(), note.Text, note.Advice);
         }
     }
 
@@ -120,7 +122,7 @@ internal sealed class DecisionCaveats(
                 var parameter = summary.Parameters[axis];
                 var values = boundary.Describe(parameter);
                 var place = summary.Parameters.Count > 1 ? $"{parameter.Label} {values}" : Prose.Capitalise(values);
-                yield return Caveat("limit-reached", LimitReached, $"{place}: {limit.Label}")
+                yield return Caveat(FindingCode.LimitReached, LimitReached, $"{place}: {limit.Label}")
                     .About(limit.Expression).With("value", value) with { Parent = parameter.Name };
             }
         }
@@ -129,20 +131,22 @@ internal sealed class DecisionCaveats(
     private LabelledFinding? Explain(Metric limit, LimitSpec spec, Reading reading) => reading switch
     {
         { Source: ReadingSource.AfterHorizon, Mark: Verdict.Pass } =>
-            Caveat("later-loss", StillAtRisk, $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon")
+            Caveat(FindingCode.LaterLoss, StillAtRisk,
+                $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon")
                 .With("loss", spec.IsUpper && limit.Unit == "USD" ? reading.Value : null),
         { IsInfinite: true } when data.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy =>
             Caveat(
-            "figure-unbounded", Open, $"Nothing bounds the {limit.ShortLabel}", advice: $"{Prose.Capitalise(remedy)}."),
+                FindingCode.FigureUnbounded, Open, $"Nothing bounds the {limit.ShortLabel}",
+                advice: $"{Prose.Capitalise(remedy)}."),
         { Mark: not Verdict.Undecided } => null,
-        { Value: double.NaN } => Caveat("limit-without-data", Open, $"No path shows the {limit.ShortLabel}"),
+        { Value: double.NaN } => Caveat(FindingCode.LimitWithoutData, Open, $"No path shows the {limit.ShortLabel}"),
         { Source: ReadingSource.Simulation } when double.IsInfinity(reading.Value) => Caveat(
-            "limit-not-finite", Open, $"{limit.Label} has no finite value",
+            FindingCode.LimitNotFinite, Open, $"{limit.Label} has no finite value",
             advice: "Remove the term that never ends, or limit it in a case in which it does."),
         _ when spec.CoversEveryPath() => Caveat(
-            "limit-on-extreme", Open, "No number of paths can confirm a maximum or a minimum",
+            FindingCode.LimitOnExtreme, Open, "No number of paths can confirm a maximum or a minimum",
             advice: "Limit a percentile instead."),
-        { Value: 0 } => Caveat("rare-loss-possible", Open, "The paths cannot rule out a rare loss"),
+        { Value: 0 } => Caveat(FindingCode.RareLossPossible, Open, "The paths cannot rule out a rare loss"),
         _ => null,
     };
 
@@ -158,7 +162,7 @@ internal sealed class DecisionCaveats(
                 var subject = isJudged ? data.Name(open) : Name(open);
                 var note = MorePathsNote.Create(data.Campaign, paths, subject, data.RunFolder);
                 var topic = isJudged && !open.IsRiskReduction ? Open : Background;
-                var finding = Caveat("more-paths", topic, "Too few paths to decide", advice: note.Text)
+                var finding = Caveat(FindingCode.MorePaths, topic, "Too few paths to decide", advice: note.Text)
                     .With("paths", paths);
                 return [finding with { Cell = open.Index, Command = note.Command }];
             }
@@ -175,7 +179,7 @@ internal sealed class DecisionCaveats(
             if (summary.Limits.Count > 0 && open.MinBy(other => (!data.HasBreach(other), other.Margin)) is { } worst
                 && worst.Index != cell.Index)
             {
-                yield return DescribeOther("worst-circumstance", Warning, worst);
+                yield return DescribeOther(FindingCode.WorstCircumstance, Warning, worst);
             }
 
             yield break;
@@ -187,7 +191,7 @@ internal sealed class DecisionCaveats(
                 ? $"Holds without that condition: {Name(option.Cell)}"
                 : $"Does not need that condition, but is not fully checked: {Name(option.Cell)}";
             var reason = data.GetVerdict(option.Cell).Reason.ToCode();
-            yield return Caveat("unconditional-alternative", Open, text).About(reason, option.Cell.Index);
+            yield return Caveat(FindingCode.UnconditionalAlternative, Open, text).About(reason, option.Cell.Index);
         }
 
         if (choice is { IsProposal: true } or { Action: RecommendedAction.None })
@@ -201,25 +205,25 @@ internal sealed class DecisionCaveats(
             ? other.Settings[cap] > cell.Settings[cap]
             : goal.IsClearlyBetter(other, cell);
         var rivals = data.Cells.Where(other => !other.IsStopped && other.Index != data.Current?.Index)
-            .Where(other => data.GetVerdict(other).Reason is not (CellReason.Breach or CellReason.StressCase));
+            .Where(other => data.GetVerdict(other).Reason is not (StatusReason.Breach or StatusReason.StressCase));
         var better = rivals.Where(IsPreferred).OrderBy(goal.GetCost);
         foreach (var other in better.DistinctBy(other => data.GetVerdict(other).Reason))
         {
-            yield return DescribeOther("passed-over", PassedOver, other);
+            yield return DescribeOther(FindingCode.PassedOver, PassedOver, other);
         }
     }
 
     /// <summary>States the reason of another configuration, with the figure that decides it.</summary>
-    private LabelledFinding DescribeOther(string code, FindingTopic topic, EvaluatedCell other)
+    private LabelledFinding DescribeOther(FindingCode code, FindingTopic topic, EvaluatedCell other)
     {
         var configuration = summary.Configurations.First(candidate => candidate.Cell == other.Index);
-        var objection = (other.HiddenLoss ?? other.FindReason(CaseOutcome.Conditional)) is { } found
+        var objection = other.FindObjection() is { } found
             ? new FindingTemplates(data, summary).Fill(found)
             : null;
         var reason = objection?.Text ?? configuration.Reason switch
         {
-            CellReason.NotChecked => "better objective, not fully checked",
-            CellReason.NotConfirmed => "not confirmed on fresh paths",
+            StatusReason.NotChecked => "better objective, not fully checked",
+            StatusReason.NotConfirmed => "not confirmed on fresh paths",
             var known => ReadingText.Describe(known),
         };
         double? value = null;
@@ -256,7 +260,7 @@ internal sealed class DecisionCaveats(
             }
 
             var text = $"The change makes {Figures.Compact(amount)} liquidatable at once";
-            yield return Caveat("change-cost", total > 0 ? Warning : Background, text, basis)
+            yield return Caveat(FindingCode.ChangeCost, total > 0 ? Warning : Background, text, basis)
                 .With("liquidatable", total);
         }
 
@@ -266,7 +270,8 @@ internal sealed class DecisionCaveats(
             var status = step is null ? "not simulated" : ReadingText.Describe(data.GetVerdict(step).Reason);
             var text = $"Step 1 of {choice.StepCount}: {Name(cell with { Settings = settings })} ({status})";
             var cost = step is null ? null : data.FormatChangeCost(step);
-            yield return Caveat("next-step", Warning, text, cost is null ? "" : $"That step makes {cost} liquidatable.")
+            yield return Caveat(
+                FindingCode.NextStep, Warning, text, cost is null ? "" : $"That step makes {cost} liquidatable.")
                 .About(null, step?.Index).With("steps", choice.StepCount);
         }
     }

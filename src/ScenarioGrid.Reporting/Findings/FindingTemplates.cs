@@ -34,6 +34,7 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             Parent = finding.Parent,
             Cell = finding.Cell,
             Figures = finding.Figures,
+            MissingLimit = finding.Missing?.ToString(),
         };
     }
 
@@ -59,7 +60,7 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             "The figures are provisional."),
         FindingCode.CellErrors => DescribeErrors(),
         FindingCode.CurrentFails => new(Background, "The current configuration fails"),
-        FindingCode.CurrentUndecided => new(Background, "The current configuration is undecided"),
+        FindingCode.CurrentUndecided => new(Background, "The current configuration is too close to call"),
         FindingCode.NoConfigurationPasses => DescribeFailedSweep(),
         FindingCode.LimitExceeded => new(Background, $"The scenario breaches {finding.Subject}"),
         FindingCode.LimitUndecided => new(Background, $"The scenario leaves {finding.Subject} undecided"),
@@ -98,10 +99,11 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         FindingCode.BufferExhausted => new(
             Open, "The limited fund runs out, and no limit covers the rest",
             $"Mean {NameAsInLimits(finding.Subject)} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}"
-            + $"{Place(finding)}.", $"Add a limit on {NameAsInLimits(finding.Subject)}."),
+            + $"{Place(finding)}.", $"Add the limit {finding.Missing}."),
+        FindingCode.LossNotLimited => DescribeUnlimitedLoss(finding),
         FindingCode.CaseNotLimited => new(
             Open, $"No limit on a measure applies in {finding.Subject ?? "this campaign"}", Advice: "Add a limit."),
-        FindingCode.LossNotLimited => new(
+        FindingCode.CauseNotLimited => new(
             Open, "A loss is limited only in cases without its cause", Advice: $"Add a limit on {finding.Subject}."),
         FindingCode.ReplayTooShort => new(
             Open, "Less than a day of the record is replayed", Advice: "Run again with a horizon of weeks."),
@@ -112,9 +114,8 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             Open, $"The check \"{finding.Subject}\" has no result", Advice: "Run the campaign with all its checks."),
         FindingCode.PeakExceedsLimit => new(Open, "A limit holds only because prices recover", Quote(finding, "peak")),
         FindingCode.HoldsOnlyWhile => DescribeCondition(finding),
-        FindingCode.RouteNotStaged or FindingCode.RouteProfitable => FromNote(
-            Open, $"Holds only if nobody uses the route {finding.Subject} ({Dollars(finding.GetFigure("takes"))})",
-            RouteText.Describe(data, finding)),
+        FindingCode.RouteNotLimited or FindingCode.RouteProfitable =>
+            FromNote(Open, RouteText.Summarise(data, finding), RouteText.Describe(data, finding)),
         FindingCode.RouteNotRated => new(
             NotTested, $"Route \"{finding.Subject}\" of {finding.Parent}",
             "The annual loss leaves it out, because no rate is known. Only an attack in the scenario tests it."),
@@ -247,12 +248,21 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         return new(Background, text, today);
     }
 
+    private LabelledFinding DescribeUnlimitedLoss(Finding finding)
+    {
+        var loss = Figures.Compact(FormatMean(finding.Subject, finding.GetFigure("value")));
+        var time = finding.Figures.ContainsKey("horizon") ? " after the horizon" : "";
+        return new(
+            Open, $"No limit covers {NameAsInLimits(finding.Subject)} ({loss}{time})",
+            $"That is its VaR 95{Place(finding)}.", $"Add the limit {finding.Missing}, or prevent the loss.");
+    }
+
     private LabelledFinding DescribeCondition(Finding finding)
     {
         var cell = finding.Cell is { } index ? data.FindCell(index) : null;
         return (cell?.WithoutInherited ?? cell)?.Assumptions is { } check
             ? new(Open, $"Holds {ConditionText.Describe(_campaign, check)}", AssumptionsBlock.Describe(data, check),
-                "Measure what is assumed, or choose safer settings.")
+                ConditionText.Advise(_campaign, check))
             : new(Open, $"The limits hold in only some of the {summary.Counts.Total} circumstances");
     }
 

@@ -1,8 +1,10 @@
 using System.Reflection;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -56,25 +58,35 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
         {
             var loss = Dollars(-cheapest.Profit.Value);
             var text = $"Attack \"{cheapest.Attack}\" can breach a limit under stress by losing {loss}";
-            yield return Caveat("griefing-under-stress", StillAtRisk, text, $"It does so in {data.NameCase(name)}.")
+            yield return Caveat(
+                FindingCode.GriefingUnderStress, StillAtRisk, text, $"It does so in {data.NameCase(name)}.")
                 .About(cheapest.Attack, cell.Index).With("profit", cheapest.Profit.Value) with { Parent = name };
         }
 
-        var routes = data.GetExposure(cell).Routes.Where(item => item.Route.Takes > 0);
+        var unused = UnusedAlternatives.Find(data.Plan, cell.Index);
+        var routes = data.GetExposure(cell).Routes
+            .Where(item => item.Route.Takes > 0 && !unused.Contains(item.Instance));
         if (routes.MaxBy(item => item.Route.Takes) is { Route: var route, Instance: var instance })
         {
             // The needs stand in brackets, so they lose their own.
             var needs = Figures.Compact(RoutesBlock.FormatNeeds(route)).Replace(" (", ", ").Replace(")", "");
-            var text = $"About {Dollars(route.Takes)} per theft by {instance} {route.Name} ({needs})";
+            var rate = route.AnnualRate is > 0 and var yearly
+                ? $", {Figures.Compact(Figures.FormatSampled(yearly, Fraction.Info))} a year"
+                : "";
+            var isCounted = rate.Length > 0 && new CaseFigures(data.Plan, cell.Settings).LimitsAnnualLoss(instance);
+            var count = isCounted ? $", counted in {instance}.{ExactFigure.AnnualLoss}" : "";
+            var text = $"About {Dollars(route.Takes)} per theft by {instance} {route.Name} ({needs}){rate}{count}";
             yield return Caveat(
-                "largest-route", StillAtRisk, text,
+                FindingCode.LargestRoute, StillAtRisk, text,
                 "This is the largest listed theft before any shock. One theft can take more.")
-                .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes);
+                .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes)
+                .With("rate", route.AnnualRate);
         }
 
         foreach (var note in _change is null ? [] : new FillNotes(data, _change).DescribeDollarLoans())
         {
-            yield return Caveat("riskier-loans", StillAtRisk, "New deposits could take riskier loans", note.Text);
+            yield return Caveat(
+                FindingCode.RiskierLoans, StillAtRisk, "New deposits could take riskier loans", note.Text);
         }
 
         var pegs = PeggedCollateral.Find(_campaign).Where(peg => !peg.HasFailureLimit).ToList();
@@ -84,14 +96,16 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
             var topic = _change?.Concerns(failure.Factor) == false ? Background : StillAtRisk;
             var detail = PegText.Describe(peg, namesLender: pegs.Exists(other => other.Lender != peg.Lender));
             yield return Caveat(
-                "peg-failure", topic, $"{Dollars(failure.LossIfWorthless)} if {failure.Factor} fails", detail)
+                FindingCode.PegFailure, topic, $"{Dollars(failure.LossIfWorthless)} if {failure.Factor} fails", detail)
                 .About(failure.Factor).With("loss", failure.LossIfWorthless);
         }
     }
 
     private IEnumerable<LabelledFinding> ListUncovered()
     {
-        var losses = UncoveredLoss.Find(data.Plan, data, cell);
+        // A loss that withholds the pass has a finding of its own.
+        var open = data.GetFindings(FindingCode.LossNotLimited).Select(finding => finding.Subject);
+        var losses = UncoveredLoss.Find(data.Plan, data, cell).ExceptBy(open, loss => loss.Measure.Name).ToList();
         var largest = losses.DistinctBy(loss => loss.Bearer).Take(MaxBearers).ToList();
         var sign = new HorizonCut(data).Sign;
         foreach (var loss in losses)
@@ -102,7 +116,7 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
             var detail = $"No limit covers {FindingTemplates.NameAsInLimits(loss.Measure.Name)}. "
                 + "Mean of the worst 1 % of paths, without stress cases and up to the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;
-            yield return Caveat("uncovered-loss", topic, text, detail).About(loss.Measure.Name, cell.Index)
+            yield return Caveat(FindingCode.UncoveredLoss, topic, text, detail).About(loss.Measure.Name, cell.Index)
                 .With("mean", loss.Mean).With("es99", loss.ExpectedShortfall) with { Parent = loss.Bearer };
         }
     }
@@ -130,7 +144,7 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
             {
                 var (from, to) = Figures.FormatPair(before.Value, after.Value, Second.Info);
                 var text = $"The change raises the mean of {measure.Name} from {from} to {to}";
-                yield return Caveat("added-downtime", Warning, text, "No limit covers it.")
+                yield return Caveat(FindingCode.AddedDowntime, Warning, text, "No limit covers it.")
                     .About(measure.Name, cell.Index).With("currentMean", before.Value).With("mean", after.Value);
             }
         }
@@ -157,7 +171,7 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
             {
                 var text = $"A loss of {Dollars(stake)} wipes out {loss.Bearer} in {data.Name(shown)}";
                 var topic = shown.Index == cell.Index ? StillAtRisk : Background;
-                yield return Caveat("total-loss", topic, text, "Their loss cannot be larger.")
+                yield return Caveat(FindingCode.TotalLoss, topic, text, "Their loss cannot be larger.")
                     .About(measure.Name, shown.Index).With("stake", stake);
             }
         }
@@ -181,13 +195,13 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
         if (LacksUpperBound(criterion, estimate))
         {
             const string Detail = "The paths may have missed a rarer, larger loss.";
-            yield return Caveat("rough-estimate", Background, $"{criterion.Label} has no upper bound", Detail)
+            yield return Caveat(FindingCode.RoughEstimate, Background, $"{criterion.Label} has no upper bound", Detail)
                 .About(name);
         }
 
         if (ReportData.DescribePathCount(estimate, data.Results[cell.Index]) is { } paths)
         {
-            yield return Caveat("partial-sample", Background, $"{criterion.Label} is measured {paths}")
+            yield return Caveat(FindingCode.PartialSample, Background, $"{criterion.Label} is measured {paths}")
                 .About(name).With("paths", estimate.Paths);
         }
 
@@ -196,7 +210,7 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
         {
             var text = $"{criterion.Label} peaks at {criterion.FormatInFull(peak)} in the scenario, "
                 + "before prices recover";
-            yield return Caveat("peak-loss", Background, text).About(name, cell.Index).With("peak", peak);
+            yield return Caveat(FindingCode.PeakLoss, Background, text).About(name, cell.Index).With("peak", peak);
         }
     }
 }

@@ -1,13 +1,27 @@
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Tables;
 
 namespace ScenarioGrid.Reporting.Findings;
 
 /// <summary>The notes on an attack route that withholds a pass.</summary>
 internal static class RouteText
 {
+    /// <summary>Returns the route, its amount and any assumed inputs that open it, in a few words.</summary>
+    public static string Summarise(ReportData data, Finding finding)
+    {
+        var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
+        var problem = finding.Code switch
+        {
+            FindingCode.RouteNotLimited => ", which is more than the limits allow",
+            _ => finding.Figures.ContainsKey("cost") ? " at a profit" : " at an unknown cost",
+        };
+        return Figures.Compact($"Route {finding.Subject} can take {amount}{problem}{DescribeInputs(data, finding)}");
+    }
+
     /// <summary>Returns the amount, the allowance, the rate or the cost, and the remedy.</summary>
     public static Note Describe(ReportData data, Finding finding)
     {
@@ -19,9 +33,32 @@ internal static class RouteText
             : "";
         var (reason, remedy) =
             finding.Code == FindingCode.RouteProfitable ? DescribeCost(finding) : DescribeRate(finding, names[0]);
+        var inputs = DescribeInputs(data, finding);
+        if (inputs.Length > 0 && finding.Missing is null)
+        {
+            var keys = Prose.List(ListInputs(finding).Select(input => input.Key));
+            remedy = $"Measure and state {keys}, or choose safer settings.";
+        }
+
         var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} of {names[0]} takes "
-            + $"{amount}{place}, against an allowance of {allowance}. {reason}";
+            + $"{amount}{place}{inputs}, against an allowance of {allowance}. {reason}";
         return new Note(text, remedy);
+    }
+
+    /// <summary>Returns the figures that are named after inputs, such as "pool.refillTime".</summary>
+    private static IEnumerable<KeyValuePair<string, double>> ListInputs(Finding finding) =>
+        finding.Figures.Where(figure => figure.Key.Contains('.'));
+
+    private static string DescribeInputs(ReportData data, Finding finding)
+    {
+        string Quote(KeyValuePair<string, double> input)
+        {
+            var names = input.Key.Split('.', 2);
+            var range = new AssumedRange([names[0]], names[1], input.Value, input.Value, input.Value);
+            return $"{input.Key} is {ConditionText.Format(data.Campaign, range, input.Value)}";
+        }
+
+        return ListInputs(finding).Any() ? $" if {Prose.List(ListInputs(finding).Select(Quote))}" : "";
     }
 
     private static (string Reason, string Remedy) DescribeCost(Finding finding)
@@ -48,14 +85,11 @@ internal static class RouteText
 
     private static (string Reason, string Remedy) DescribeRate(Finding finding, string instance)
     {
-        if (!finding.Figures.ContainsKey("rate"))
-        {
-            return ("Its rate is unknown.", $"Complete {instance}. 'scenariogrid exposure' shows what it lacks.");
-        }
-
-        string Format(string figure) => Figures.FormatIfKnown(finding.GetFigure(figure), Fraction.Info);
-        var reason = $"Its rate is {Format("rate")} a year. Such routes total {Format("totalRate")}, and may total "
-            + $"{Format("maxRate")}.";
-        return (reason, $"Make it rarer, stage it with a shock, or limit {instance}.annualLoss.");
+        var rate =
+            finding.GetFigure("rate") is { } known ? $"{Figures.Format(known, Fraction.Info)} a year" : "unknown";
+        var remedy = finding.Missing is { } missing
+            ? $"Add the limit {missing}, or make the route smaller."
+            : $"Complete {instance}, and limit {instance}.annualLoss. 'scenariogrid exposure' shows what it lacks.";
+        return ($"Its rate is {rate}.", remedy);
     }
 }

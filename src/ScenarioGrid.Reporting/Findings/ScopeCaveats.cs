@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.StressMaps;
@@ -52,13 +53,13 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
             if (input.Summary.IsOneHistory)
             {
                 const string Text = "The replayed data is one history; intervals omit its uncertainty";
-                yield return Caveat("one-history", Assumed, Text).About(input.Name);
+                yield return Caveat(FindingCode.OneHistory, Assumed, Text).About(input.Name);
             }
 
             if (DataNotes.IsMerged(input))
             {
                 var text = $"Merging the accounts of {input.Name} can hide small amounts";
-                yield return Caveat("accounts-merged", Background, text).About(input.Name);
+                yield return Caveat(FindingCode.AccountsMerged, Background, text).About(input.Name);
             }
         }
 
@@ -72,7 +73,7 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
             };
             var parts = warning.Message.Split("; ", 2);
             var advice = parts is [_, var remedy] ? $"{Prose.Capitalise(remedy)}." : "";
-            yield return Caveat("input-warning", topic, parts[0], advice: advice).About(warning.Code);
+            yield return Caveat(FindingCode.InputWarning, topic, parts[0], advice: advice).About(warning.Code);
         }
     }
 
@@ -80,32 +81,34 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
     {
         var instances = _campaign.Instances;
         List<LabelledFinding> findings = [];
-        void Add(IEnumerable<InstanceSpec> subjects, string code, FindingTopic topic, string text, string detail =
+        void Add(IEnumerable<InstanceSpec> subjects, FindingCode code, FindingTopic topic, string text, string detail =
             "") =>
             findings.AddRange(ForAll(subjects, Caveat(code, topic, text, detail)));
 
-        Add(instances.Where(spec => spec.FilledCaps.Any()), "caps-filled", Assumed, "Any room under a cap is used");
+        Add(instances.Where(spec => spec.FilledCaps.Any()), FindingCode.CapsFilled, Assumed,
+            "Any room under a cap is used");
         var used = instances.IntersectBy(Lenders.SelectMany(GetLinks), spec => spec.Name).ToList();
         var oracles = used.Where(spec => FixedOracles.Contains(spec.Kind.Name));
         FindingTopic GetTopic(InstanceSpec feed) => _change?.ConcernsOracle(feed.Name) == false ? Background : Assumed;
         foreach (var alike in oracles.GroupBy(GetTopic))
         {
-            Add(alike, "oracle-ignores-market", alike.Key, "Size of a depeg, which the oracle ignores",
+            Add(alike, FindingCode.OracleIgnoresMarket, alike.Key, "Size of a depeg, which the oracle ignores",
                 "A discount triggers no liquidation, so the loss depends on the discount that is assumed.");
         }
 
         var venues = used.Where(spec => spec.Kind.IndexOf("depthAt2Percent") >= 0 && spec.Inputs.Count == 0);
-        Add(DataNotes.Create(_campaign).Any() ? venues : [], "depth-assumed", Assumed, "Market depth",
+        Add(DataNotes.Create(_campaign).Any() ? venues : [], FindingCode.DepthAssumed, Assumed, "Market depth",
             "It is not fitted to quotes, and determines what liquidations recover.");
         string[] switches = [WellKnownNames.Parameters.BorrowersAdapt, WellKnownNames.Parameters.TradersAdapt];
-        Add(instances.Where(spec => switches.Any(name => GetValue(spec, name) > 0)), "positions-adapted", Assumed,
+        Add(instances.Where(spec => switches.Any(name => GetValue(spec, name) > 0)), FindingCode.PositionsAdapted,
+            Assumed,
             "Positions have adapted to the terms", "The figures do not describe the time just after a change.");
-        Add(Lenders.Where(spec => GetChoice(spec, "policy") == "passive"), "passive-borrowers", Background,
+        Add(Lenders.Where(spec => GetChoice(spec, "policy") == "passive"), FindingCode.PassiveBorrowers, Background,
             "Borrowers never repay or add collateral");
         foreach (var alike in Lenders.GroupBy(spec => GetChoice(spec, "rules") ?? spec.Kind.Name))
         {
             var verb = CheckedRules.Contains(alike.Key) ? "have been" : "have not been";
-            Add(alike, "lending-rules", Background,
+            Add(alike, FindingCode.LendingRules, Background,
                 $"The rules \"{alike.Key}\" {verb} compared with a protocol's contracts");
         }
 
@@ -121,7 +124,7 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
 
         foreach (var asset in _change.Books.SelectMany(FindListingsWithoutManipulation).Distinct())
         {
-            yield return Caveat("manipulation-not-tested", NotTested, $"Manipulation of the price of {asset}")
+            yield return Caveat(FindingCode.ManipulationNotTested, NotTested, $"Manipulation of the price of {asset}")
                 .About(asset);
         }
 
@@ -132,7 +135,7 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         {
             const string Text = "A run on deposits, and the lasting effects of the new rates";
             yield return Caveat(
-                "rates-not-tested", NotTested, Text, "The figures do not forecast how demand responds.");
+                FindingCode.RatesNotTested, NotTested, Text, "The figures do not forecast how demand responds.");
         }
     }
 
@@ -164,20 +167,22 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
             if (searches[attack.Name].All(search => search.TacticsTried == 0))
             {
                 const string Detail = "The result rests on no search, so another tactic may breach a limit.";
-                yield return Caveat("tactics-not-searched", NotTested, $"Other tactics of {name}", Detail)
+                yield return Caveat(FindingCode.TacticsNotSearched, NotTested, $"Other tactics of {name}", Detail)
                     .About(attack.Name);
             }
             else if (attack.PinnedTactics.Count > 0)
             {
                 var pinned =
                     Prose.List(attack.PinnedTactics.Select(key => key == WellKnownNames.Onset ? "onset" : key));
-                yield return Caveat("tactics-pinned", NotTested, $"Another {pinned} of {name}").About(attack.Name);
+                yield return Caveat(FindingCode.TacticsPinned, NotTested, $"Another {pinned} of {name}").About(
+                    attack.Name);
             }
 
             if (searches[attack.Name].Sum(search => search.TacticsFailed) is > 0 and var failed)
             {
                 var text = $"{Prose.Count(failed, "tactic")} of {name} (simulation error)";
-                yield return Caveat("tactics-failed", NotTested, text).About(attack.Name).With("tactics", failed);
+                yield return Caveat(FindingCode.TacticsFailed, NotTested, text).About(attack.Name).With(
+                    "tactics", failed);
             }
         }
     }
@@ -187,19 +192,19 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         if (_campaign.Instances.Any(spec => spec.Kind.Family is Family.Chains or Family.Rollups)
             && _campaign.Shocks.All(shock => shock.Kind.Name != WellKnownNames.Kinds.ChainHalt))
         {
-            yield return Caveat("halt-not-tested", NotTested, "Chain halt");
+            yield return Caveat(FindingCode.HaltNotTested, NotTested, "Chain halt");
         }
 
         if (cell.StressCases.Count == 0)
         {
-            yield return Caveat("stress-not-tested", NotTested, "Harsher scenarios");
+            yield return Caveat(FindingCode.StressNotTested, NotTested, "Harsher scenarios");
         }
 
         var cases = _campaign.StressCases.All;
         if (cases.Any(c => c.Settings is null) && cases.Any(c => c is { Settings: not null, Uncertainty: < 0 }))
         {
             yield return Caveat(
-                "cases-not-combined", NotTested, "Separately listed stresses, added to the others",
+                FindingCode.CasesNotCombined, NotTested, "Separately listed stresses, added to the others",
                 "The case with all uncertainties at their worst leaves out the entries under uncertainties.cases.",
                 "List a combination there to test it.");
         }
@@ -208,17 +213,18 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         if (books.SelectMany(book => book.Assets).Any(asset => asset.Factor == BookAsset.DollarFactor))
         {
             const string Detail = "Assets that follow USD and have no oracle keep their price.";
-            yield return Caveat("depeg-not-tested", NotTested, "Stablecoin depeg", Detail);
+            yield return Caveat(FindingCode.DepegNotTested, NotTested, "Stablecoin depeg", Detail);
         }
 
         var omissions = _campaign.Limits.Select(limit => _campaign.Measures[limit.Measure].Figure?.Caveat);
         foreach (var omission in omissions.OfType<string>().Distinct())
         {
-            yield return Caveat("outside-figure", NotTested, omission);
+            yield return Caveat(FindingCode.OutsideFigure, NotTested, omission);
         }
 
         yield return Caveat(
-            "not-validated", Background, "Losses and attacks are model results whose probabilities are not validated",
+            FindingCode.NotValidated, Background,
+            "Losses and attacks are model results whose probabilities are not validated",
             "Only price models, Maker's ETH-B liquidations, theft rates and a few losses were backtested, with mixed "
             + "results.");
     }

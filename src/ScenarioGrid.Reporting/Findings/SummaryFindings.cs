@@ -48,7 +48,8 @@ public static class SummaryFindings
             $"The {counts.Done - counts.Omitted:N0} most relevant of {counts.Done:N0} configurations");
         const string Detail = "The choice, the tables and the charts use these. The counts cover all configurations.";
         var export = ShellCommand.Format(["report", runFolder ?? ".", "--format", "csv", "--out", "cells.csv"]);
-        return LabelledFinding.Caveat("shortlist", FindingTopic.Shown, text, Detail, $"Get all with: {export}");
+        return LabelledFinding.Caveat(
+            FindingCode.Shortlist, FindingTopic.Shown, text, Detail, $"Get all with: {export}");
     }
 
     private static LabelledFinding DescribeCut(RunSummary summary, HorizonCut horizon)
@@ -56,7 +57,7 @@ public static class SummaryFindings
         var isShown = horizon.CutsScenario
             || summary.Columns.Any(column => summary.TightestFirst.Any(limit => horizon.CutsLimit(column.Cell, limit)));
         return LabelledFinding.Caveat(
-            "figures-cut-off", isShown ? FindingTopic.Warning : FindingTopic.Background,
+            FindingCode.FiguresCutOff, isShown ? FindingTopic.Warning : FindingTopic.Background,
             "Figures with ≥, ≤ or \"so far\" stop at the horizon; losses go on",
             "They cannot be compared with completed figures.", "A longer horizon completes them.");
     }

@@ -14,12 +14,13 @@ namespace ScenarioGrid.Reporting.Formats;
 public static class AssessmentJson
 {
     /// <summary>
-    /// Writes the properties <c>status</c>, <c>current</c>, <c>findings</c> and <c>timeStepCheck</c> into an open
-    /// object. The last one is omitted if the run has no check.
+    /// Writes the properties <c>status</c>, <c>reason</c>, <c>current</c>, <c>findings</c> and <c>timeStepCheck</c>
+    /// into an open object. The last one is omitted if the run has no check.
     /// </summary>
     public static void WriteProperties(Utf8JsonWriter writer, RunAssessment assessment)
     {
         writer.WriteString("status", assessment.Status.ToCode());
+        writer.WriteString("reason", assessment.Reason.ToCode());
         writer.WriteString("current", assessment.Current?.ToCode());
         writer.WriteStartArray("findings");
         foreach (var finding in assessment.Findings)
@@ -78,6 +79,7 @@ public static class AssessmentJson
         ["subject"] = finding.Subject,
         ["parent"] = finding.Parent,
         ["cell"] = finding.Cell,
+        ["missingLimit"] = finding.Missing?.ToString(),
         ["figures"] = new JsonObject(
             finding.Figures.Select(figure => KeyValuePair.Create<string, JsonNode?>(figure.Key, figure.Value))),
     };

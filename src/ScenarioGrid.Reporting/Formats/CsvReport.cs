@@ -46,6 +46,7 @@ public sealed class CsvReport : ReportFormat
         "verdict",
         "reason",
         "runStatus",
+        "runReason",
     ];
 
     private static object?[] GetAssessment(ReportData data, CellResult result)
@@ -64,6 +65,7 @@ public sealed class CsvReport : ReportFormat
             verdict.Status.ToCode(),
             verdict.Reason.ToCode(),
             data.Assessment.Status.ToCode(),
+            data.Assessment.Reason.ToCode(),
         ];
     }
 

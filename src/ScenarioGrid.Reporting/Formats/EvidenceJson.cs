@@ -64,7 +64,7 @@ internal static class EvidenceJson
             var parameter = ConditionText.FindParameter(campaign, input);
             return new JsonObject
             {
-                ["inputs"] = ToArray(input.Owners.Select(owner => $"{owner}.{input.Parameter}")),
+                ["inputs"] = ToArray(ListKeys(input)),
                 ["value"] = ConvertParameter(parameter, input.Value),
                 ["low"] = ConvertParameter(parameter, input.Low),
                 ["high"] = ConvertParameter(parameter, input.High),
@@ -89,9 +89,13 @@ internal static class EvidenceJson
             ["breachShare"] = check.BreachShare,
             ["drivers"] = ToArray(drivers),
             ["conditions"] = ToArray(conditions),
+            ["leadingInputs"] = ToArray(check.LeadingInputs.SelectMany(ListKeys)),
             ["error"] = check.Error,
         };
     }
+
+    private static IEnumerable<string> ListKeys(AssumedRange input) =>
+        input.Owners.Select(owner => $"{owner}.{input.Parameter}");
 
     private static JsonValue? ConvertIfKnown(ParameterInfo parameter, double? value) =>
         value is { } known ? ConvertParameter(parameter, known) : null;

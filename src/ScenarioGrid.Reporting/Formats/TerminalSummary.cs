@@ -49,7 +49,7 @@ public sealed class TerminalSummary(ReportData data)
     {
         var layout = new TextLayout(Math.Max(width, Width));
         var evidence = new EvidenceBlocks(data);
-        List<StyledText> lines = [.. LayOutHead(All), .. LayOut(_screen.Checks, All)];
+        List<StyledText> lines = [.. LayOutHead(All), .. LayOut(_screen.Checks, All), .. LayOutMissingLimits(All)];
         TextBlock[] blocks = [SummaryTables.Limits(_screen), .. evidence.Specification(), .. evidence.Exposure()];
         foreach (var block in blocks.Concat(evidence.Appendix(_screen.Summary)).Where(block => !block.IsEmpty))
         {
@@ -97,12 +97,22 @@ public sealed class TerminalSummary(ReportData data)
         lines.AddRange(topics.Take(budget.Topics).SelectMany(row => LayOut(row, budget.Findings)));
         var counts = topics.Skip(budget.Topics).Select(row => $"{row.Label} ({row.Items.Count})");
         lines.AddRange(LayOut(new LabelledRow("In the details", [.. counts])));
+        lines.AddRange(LayOutMissingLimits(budget.Limits));
         if (_screen.Next is { } next)
         {
-            lines.AddRange(LayOut(new TextNote("Next", next.Advice) { Command = next.Command }, _layout));
+            var label = _screen.MissingLimits.Count == 0 ? "Next" : "Also";
+            lines.AddRange(LayOut(new TextNote(label, next.Advice) { Command = next.Command }, _layout));
         }
 
         return [.. lines, .. LayOut(_screen.Checks, Math.Max(2, budget.Findings))];
+    }
+
+    /// <summary>Lays out lines to paste. They are indented like the items of a section, and never wrapped.</summary>
+    private List<StyledText> LayOutMissingLimits(int maxLines)
+    {
+        var limits = new LabelledRow("Next", [.. _screen.MissingLimits]).Take(maxLines);
+        var lines = limits.Items.Select(item => (StyledText)$"  {JoinLines(item.Text)}");
+        return limits.Items.Count == 0 ? [] : [CreateLabel(limits.Label) + SummaryScreen.LimitAdvice, .. lines];
     }
 
     private List<StyledText> LayOutHead(int maxLines)

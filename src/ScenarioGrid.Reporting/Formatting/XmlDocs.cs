@@ -37,6 +37,14 @@ public static class XmlDocs
             $"{text.TrimEnd('.')} ({char.ToLowerInvariant(part[0])}{part[1..].TrimEnd('.')}).");
     }
 
+    /// <summary>Returns the summary and the remarks of a member of an enumeration.</summary>
+    internal static (string Summary, string Remarks) Describe(Enum value)
+    {
+        var type = value.GetType();
+        var member = Members.GetOrAdd(type.Assembly, Load).GetValueOrDefault($"F:{type.FullName}.{value}");
+        return (Text(member, "summary"), Text(member, "remarks"));
+    }
+
     /// <summary>Returns the code in the example of a type, or null if there is none.</summary>
     internal static string? Example(Type type) => Find(type, null)?.Element("example") is { } example
         ? DocParagraph.Parse(example).FirstOrDefault(paragraph => paragraph.IsCode)?.Text

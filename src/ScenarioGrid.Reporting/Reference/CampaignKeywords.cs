@@ -13,8 +13,8 @@ internal static class CampaignKeywords
         new("paths", "Number of Monte Carlo paths per configuration.", "paths: 512"),
         new("extraPaths", "Budget of paths for results that the sweep leaves undecided, over all configurations. The "
             + "default follows from the size of the sweep, and 0 adds none.", "extraPaths: 20k"),
-        new("draft", "The file still has placeholder values, so the run is at best conditional.", "draft: true"),
-        new("missing", "Facts that the sources lack. With any of them, the run is at best conditional.",
+        new("draft", "The file still has placeholder values, so the run is at best open.", "draft: true"),
+        new("missing", "Facts that the sources lack. With any of them, the run is at best open.",
             "missing: [the oracle of sUSDe]"),
         new("adjustments", "Changes that fit the campaign to its snapshots. The program writes them.",
             "adjustments: [{text: LINK has no oracle, material: true}]"),
@@ -46,7 +46,7 @@ internal static class CampaignKeywords
         new("uncertainties", "Parameters that you cannot control. Their values define the stress cases.",
             "eth.volatility: [60 %/yr, 120 %/yr]"),
         new("assumptions", "Other plausible values of inputs that are guesses. If a limit breaks within their "
-            + "ranges, the status is conditional instead of a pass.", "pool.refillTime: [5m]"),
+            + "ranges, the status is open instead of a pass.", "pool.refillTime: [5m]"),
         new("current", "The configuration that is deployed now, used as the baseline.", "current: {twap.window: 30m}"),
         new("change", "The largest change of a setting in one proposal. A larger change is split into a next step and "
             + "a target.", "vaults.liquidationThreshold: {step: 3 points}"),

@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Reference;
 
@@ -25,7 +27,7 @@ public sealed partial class MarkdownPages
     }
 
     /// <summary>Returns the pages by file name: an index, one page per kind and per shared mechanism, and crises,
-    /// statistics and units.</summary>
+    /// statistics, findings and units.</summary>
     public static IReadOnlyDictionary<string, string> RenderAll(ComponentCatalog catalog)
     {
         ArgumentNullException.ThrowIfNull(catalog);
@@ -34,6 +36,7 @@ public sealed partial class MarkdownPages
         pages["README.md"] = Join(renderer.RenderIndex());
         pages["crises.md"] = Join(["# Crises", .. CrisisLibrary.All.SelectMany(renderer.RenderCrisis)]);
         pages["statistics.md"] = Join(renderer.RenderStatistics());
+        pages["findings.md"] = Join(renderer.RenderFindings());
         pages["units.md"] = Join(["# Units", renderer.Render(renderer._index["units"])]);
         foreach (var mechanism in renderer._mechanisms)
         {
@@ -51,7 +54,7 @@ public sealed partial class MarkdownPages
         yield return "# Kinds";
         yield return "These are the components, attacks and shocks that a campaign can use. "
             + "`scenariogrid explain NAME --all` adds the ports. See also the [kinds by protocol](#protocols), "
-            + "[crises](crises.md), [statistics](statistics.md) and [units](units.md).";
+            + "[crises](crises.md), [statistics](statistics.md), [findings](findings.md) and [units](units.md).";
         yield return "Each table of measures shows whether [worked cases](../../validation.md#worked-cases) compare a "
             + "measure with an independent answer, in an ordinary case and under shortage. A measure with none may "
             + "still have other tests.";
@@ -111,6 +114,22 @@ public sealed partial class MarkdownPages
         {
             yield return $"## {string.Join(", ", method)}\n\n{method.Key}";
         }
+    }
+
+    private IEnumerable<string> RenderFindings()
+    {
+        var findings =
+            from code in Enum.GetValues<FindingCode>()
+            let documented = XmlDocs.Describe(code)
+            orderby JsonValues.ToCode(code)
+            select new[] { JsonValues.ToCode(code), documented.Summary, documented.Remarks };
+
+        yield return "# Findings";
+        yield return "Findings give the details behind a [status](../verdicts.md), and the caveats about a result.";
+        yield return "A finding in [`report.json`](../report-json.md) has a `code`, a `severity`, a `subject`, a "
+            + "`parent` and `figures`. The severity is `error` (a reason for not passing), `warning` (read it before "
+            + "acting) or `info`. Figures are in USD, seconds and fractions. Unknown and infinite ones are omitted.";
+        yield return Render(FactTable.FromText("findings", ["code", "meaning", "fields"], findings));
     }
 
     private static string RenderNames(string label, IReadOnlyList<string> names) =>

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <param name="Reason">The reason for the status.</param>
 /// <param name="Settings">The value of each parameter in base units.</param>
 public sealed record ConfigurationSummary(
-    long Cell, string? Name, CellReason Reason, [property: JsonIgnore] double[] Settings)
+    long Cell, string? Name, StatusReason Reason, [property: JsonIgnore] double[] Settings)
 {
     [JsonPropertyName("verdict")]
     public RunStatus Status => Reason.GetStatus();
@@ -33,6 +33,9 @@ public sealed record ConfigurationSummary(
 
     /// <summary>For each limit, its figure in every case. Only the compared configurations have them.</summary>
     public IReadOnlyList<IReadOnlyList<Reading>> LimitsByCase { get; init; } = [];
+
+    /// <summary>The conditions under which it was simulated, such as a searched tactic.</summary>
+    internal HashSet<ReadingSource> Conditions { get; init; } = [];
 
     /// <summary>True if it failed so clearly that paths or stress cases were skipped.</summary>
     public bool StoppedEarly { get; init; }

@@ -36,7 +36,7 @@ public enum FindingTopic
 /// <param name="Advice">The instruction for the user of the tool. It may be empty.</param>
 public sealed record LabelledFinding(FindingTopic Topic, string Text, string Detail = "", string Advice = "")
 {
-    /// <summary>The code, which <c>docs/reference/verdicts.md</c> defines.</summary>
+    /// <summary>The code, which <c>docs/reference/kinds/findings.md</c> defines.</summary>
     public string Code { get; init; } = "";
 
     public FindingSeverity Severity { get; init; }
@@ -56,15 +56,18 @@ public sealed record LabelledFinding(FindingTopic Topic, string Text, string Det
     /// <summary>The shell command that follows the advice, or null.</summary>
     public string? Command { get; init; }
 
+    /// <summary>The limit that settles the finding, as the section <c>limits</c> writes it, or null.</summary>
+    public string? MissingLimit { get; init; }
+
     /// <summary>Returns the text, the detail and the advice.</summary>
     public override string ToString() => $"{Text}. {new Note(Detail, Advice)}".TrimEnd();
 
     /// <summary>Creates a finding that has no part in the status.</summary>
     internal static LabelledFinding Caveat(
-        string code, FindingTopic topic, string text, string detail = "", string advice = "") =>
+        FindingCode code, FindingTopic topic, string text, string detail = "", string advice = "") =>
         new(topic, text, detail, advice)
         {
-            Code = code,
+            Code = JsonValues.ToCode(code),
             Severity = topic <= FindingTopic.Warning ? FindingSeverity.Warning : FindingSeverity.Info,
         };
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
@@ -38,7 +39,7 @@ internal sealed class LimitReader(ReportData data)
             var isCut = !Limits[limit].IsExact && Horizon.CutsLimit(cell.Index, limit);
             bool Grows(Reading reading) =>
                 later.Exists(end => end.StressCase == reading.StressCase && end.Headroom < reading.Headroom);
-            var stated = all.Select(reading => isCut || Grows(reading) ? ToBound(reading) : reading);
+            var stated = all.Select(reading => isCut || Grows(reading) ? reading.ToBound() : reading);
             return [.. stated.Concat(checks).Select(WithholdPass)];
         }
 
@@ -48,7 +49,7 @@ internal sealed class LimitReader(ReportData data)
     /// <summary>Returns the worst figure of a limit. If the evaluation was cut short, it can only fail.</summary>
     public Reading FindWorst(EvaluatedCell cell, List<Reading> cases)
     {
-        var comparable = cases.Where(reading => reading is not { IsMedian: true, Mark: Verdict.Pass or null });
+        var comparable = cases.Where(reading => reading.IsComparable);
         var worst = comparable.OrderBy(reading => reading.Slack).First();
         var isExact = worst.Source == ReadingSource.Exact;
         var isConstant = cases.TrueForAll(reading => reading.Value == worst.Value);
@@ -57,6 +58,21 @@ internal sealed class LimitReader(ReportData data)
         var isOpen = isPartial || (cell.IsStopped && !isExact);
         isPartial |= worst.IsPartial;
         return worst with { IsPartial = isPartial, Mark = isOpen && worst.Mark != Verdict.Fail ? null : worst.Mark };
+    }
+
+    /// <summary>Returns the conditions beyond the sweep under which a configuration was simulated.</summary>
+    public HashSet<ReadingSource> ListConditions(EvaluatedCell cell, IEnumerable<Reading> readings)
+    {
+        var rows = GetEvidence(cell).Checks.Where(check => check.Cell == cell.Index).SelectMany(check => check.Results);
+        var made = rows.Where(row => row.Outcome != CaseOutcome.NotChecked).Select(row => row.Check switch
+        {
+            PassCheck.Horizon => ReadingSource.AfterHorizon,
+            PassCheck.Peak => ReadingSource.Peak,
+            PassCheck.TimeStep => ReadingSource.TimeStep,
+            _ => ReadingSource.Simulation,
+        });
+        ReadingSource[] tactics = cell.AttackCases.Count > 0 ? [ReadingSource.Tactic] : [];
+        return [.. made, .. tactics, .. readings.Select(reading => reading.Source)];
     }
 
     /// <summary>Returns the values of the uncertainties in each stress case that is known for a configuration.
@@ -152,6 +168,9 @@ internal sealed class LimitReader(ReportData data)
         }
     }
 
+    private DecisionEvidence GetEvidence(EvaluatedCell cell) =>
+        (cell.WithoutInherited is null ? null : data.Outcome.Evidence.Inheritance?.Evidence) ?? data.Outcome.Evidence;
+
     /// <summary>Returns the figures with which checks withhold a pass, and larger losses after the horizon.</summary>
     private IEnumerable<Reading> ReadChecks(EvaluatedCell cell, int limit)
     {
@@ -159,9 +178,7 @@ internal sealed class LimitReader(ReportData data)
             Read(limit, Estimate.Unbounded(value, paths: 1), stressCase)
                 with { Source = source, Mark = mark, Paths = 0 };
 
-        var run = data.Outcome.Evidence;
-        var evidence = cell.WithoutInherited is null ? run : run.Inheritance?.Evidence ?? run;
-        var rows = evidence.Checks.Where(check => check.Cell == cell.Index).SelectMany(check => check.Results);
+        var rows = GetEvidence(cell).Checks.Where(check => check.Cell == cell.Index).SelectMany(check => check.Results);
         var findings = rows.Select(row => row.Reason).OfType<Finding>().Concat(data.Assessment.Findings.Where(
             finding => finding.Code == FindingCode.TimeStepChangesVerdict && finding.Cell == cell.Index));
         foreach (var row in rows)
@@ -195,9 +212,16 @@ internal sealed class LimitReader(ReportData data)
         {
             yield return Create(varied.Value, ReadingSource.Assumptions, varied.StressCase);
         }
-    }
 
-    /// <summary>Turns a figure into a bound, which cannot pass.</summary>
-    private static Reading ToBound(Reading reading) =>
-        reading with { IsPartial = true, Mark = reading.Mark == Verdict.Pass ? null : reading.Mark };
+        var run = data.Outcome.Evidence;
+        foreach (var other in run.AssumptionChecks.Concat(run.Inheritance?.Evidence.AssumptionChecks ?? []))
+        {
+            if (other.Compared is { } same && same.Cell == cell.Index && other.Limit == limit)
+            {
+                var breach = cell.Limits[limit].Verdict == Verdict.Fail ? Verdict.Fail : Verdict.Undecided;
+                var mark = same.Holds ? Verdict.Pass : breach;
+                yield return Create(same.Value, ReadingSource.Assumptions, other.StressCase, mark);
+            }
+        }
+    }
 }

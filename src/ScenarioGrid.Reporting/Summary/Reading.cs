@@ -21,6 +21,16 @@ public enum ReadingSource
 /// <param name="Source">The computation.</param>
 public sealed record Reading(double Value, double Low, double High, ReadingSource Source)
 {
+    /// <summary>The entry of a configuration that was not simulated under the conditions of a row.</summary>
+    internal static Reading Missing { get; } =
+        new(double.NaN, double.NaN, double.NaN, ReadingSource.Simulation) { IsMissing = true };
+
+    /// <summary>True for <see cref="Missing"/>.</summary>
+    internal bool IsMissing { get; private init; }
+
+    /// <summary>False for a median that meets a limit on a tail, and so says little about its headroom.</summary>
+    internal bool IsComparable => this is not { IsMedian: true, Mark: Verdict.Pass or null };
+
     /// <summary>True for an endless wait or an unbounded amount, whose value is null in JSON.</summary>
     public bool IsInfinite => double.IsPositiveInfinity(Value);
 
@@ -56,6 +66,9 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
 
     /// <summary>A key that is smaller for a worse mark, and then for less headroom.</summary>
     internal (int Rank, double Margin) Slack => (ReportData.Rank(Mark ?? Verdict.Pass), Margin);
+
+    /// <summary>Turns the figure into a bound, which cannot pass.</summary>
+    internal Reading ToBound() => this with { IsPartial = true, Mark = Mark == Verdict.Pass ? null : Mark };
 
     /// <summary>Returns true if the figure is undecided, and an end of its interval is over 0.01 % away.</summary>
     internal bool MustDifferFrom(double end) =>

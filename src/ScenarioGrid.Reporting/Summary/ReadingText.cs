@@ -27,6 +27,7 @@ public static class ReadingText
         var isSampled = reading.Source is ReadingSource.Simulation or ReadingSource.Tactic;
         return reading switch
         {
+            { IsMissing: true } => "not run",
             _ when !double.IsFinite(reading.Value) => value,
             { IsPartial: true } => FormatBound(metric, reading, value),
             { Mark: Verdict.Undecided } when isSampled && double.IsInfinity(adverseEnd) => $"{value} (too few paths)",
@@ -79,7 +80,7 @@ public static class ReadingText
     }
 
     /// <summary>Returns the status of a configuration with its reason, in a few words.</summary>
-    public static string Describe(CellReason reason) => VerdictWords.FromReason(reason).Text;
+    public static string Describe(StatusReason reason) => VerdictWords.FromReason(reason).Text;
 
     /// <summary>Returns a goal, a role or a topic as a label, such as "Capital efficiency".</summary>
     public static string GetLabel(Enum? code) => code switch

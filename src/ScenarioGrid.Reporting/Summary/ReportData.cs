@@ -105,17 +105,17 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>Returns true if the limits of a configuration and all their checks hold, even in a draft.</summary>
     internal bool HoldsEveryCheck(EvaluatedCell cell) =>
-        GetVerdict(cell).Basis is CellReason.Checked or CellReason.Draft;
+        GetVerdict(cell).Basis is StatusReason.Checked or StatusReason.Draft;
 
     /// <summary>Returns true if the paths of a configuration do not decide its limits.</summary>
     internal bool IsInconclusive(EvaluatedCell cell) =>
-        GetVerdict(cell).Basis is CellReason.Inconclusive or CellReason.NotConfirmed;
+        GetVerdict(cell).Basis is StatusReason.Inconclusive or StatusReason.NotConfirmed;
 
     /// <summary>Returns true unless a limit is breached or in doubt. It selects rows and caveats, and is no pass.
     /// </summary>
     internal bool IsCandidate(EvaluatedCell cell) => cell.InheritedLimits.Count == 0
-        && GetVerdict(cell).Basis.GetStatus()
-            is RunStatus.Pass or RunStatus.Conditional or RunStatus.NotTested or RunStatus.NoLimits;
+        && GetVerdict(cell).Basis is var basis && !basis.IsUndecided()
+        && basis.GetStatus() is RunStatus.Pass or RunStatus.Open or RunStatus.NoLimits;
 
     /// <summary>The cells that have a name: the current configuration, then the presets.</summary>
     public IReadOnlyList<EvaluatedCell> NamedCells { get; }
@@ -165,7 +165,7 @@ public sealed class ReportData : ResultLookup
     public string ChoiceName => GetChoiceName(Recommendation, Assessment.ProvisionalReason);
 
     /// <summary>Returns the label of the cell that a recommendation chose, or else why it is provisional.</summary>
-    public static string GetChoiceName(Recommendation? choice, CellReason? provisionalReason) => choice switch
+    public static string GetChoiceName(Recommendation? choice, StatusReason? provisionalReason) => choice switch
     {
         not null when provisionalReason is { } reason => VerdictWords.FromReason(reason).Text,
         { Reason: DecisionReason.ProposalNotSupported } => "not recommended",
@@ -299,7 +299,7 @@ public sealed class ReportData : ResultLookup
     }
 
     /// <summary>Returns true if a configuration meets its limits, but the checks after the sweep left it out.</summary>
-    internal bool IsPartlyChecked(EvaluatedCell cell) => GetVerdict(cell).Reason == CellReason.NotChecked;
+    internal bool IsPartlyChecked(EvaluatedCell cell) => GetVerdict(cell).Reason == StatusReason.NotChecked;
 
     /// <summary>Returns the verdict of one limit or case, such as "pass", "fail" or "open (undecided)".</summary>
     internal TextValue FormatVerdict(Verdict verdict) => VerdictWords.FromLimit(Assessment, verdict).ToTextValue();

@@ -25,7 +25,10 @@ public sealed record RunListItem(
     string Id, string Campaign, string State, long? Cells, long? Done, int? Paths, string StartedUtc, string Verdict)
 {
     /// <summary>The verdict of the run.</summary>
-    public RunStatus Status { get; init; }
+    public RunStatus Status => Reason.GetStatus();
+
+    /// <summary>The reason for the verdict.</summary>
+    public StatusReason Reason { get; init; }
 
     /// <summary>The estimated remaining time of a run in progress, at its average rate so far.</summary>
     public double? SecondsLeft { get; init; }
@@ -55,22 +58,22 @@ public sealed record RunListItem(
             var (state, done) = await GetStateAsync(path, manifest, isLocked, catalog);
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
             var hasLostEvidence = StoredDecision.IsLost(path, manifest);
-            var status = (manifest.Status ?? RunStatus.Incomplete).GivenProgress(
+            var reason = (manifest.Reason ?? StatusReason.Unfinished).GivenProgress(
                 manifest.IsFinished && !hasLostEvidence, manifest.DisputedCells);
-            var verdict = Describe(status, manifest.IsFinished, manifest.DisputedCells);
+            var verdict = Describe(reason, manifest.IsFinished, manifest.DisputedCells);
             if (hasLostEvidence)
             {
                 verdict += $"; {VerdictText.LostEvidence}; compute it with: scenariogrid resume {id}";
             }
 
-            if (status is RunStatus.Pass or RunStatus.Conditional or RunStatus.Fail or RunStatus.NoLimits)
+            if (reason.IsConditional() || reason.GetStatus() is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
             {
                 verdict = AddRecommendation(verdict, path);
             }
 
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
             {
-                Status = status,
+                Reason = reason,
                 HasLostEvidence = hasLostEvidence,
                 DisputedCells = manifest.DisputedCells,
                 Tasks = state == "running" ? manifest.Phase ?? "" : "",
@@ -84,11 +87,11 @@ public sealed record RunListItem(
     }
 
     /// <summary>Returns the status as lists show it. It is empty for an unfinished run, whose state is shown.</summary>
-    public static string Describe(RunStatus status, bool isFinished, long disputedCells) => status switch
+    public static string Describe(StatusReason reason, bool isFinished, long disputedCells) => reason switch
     {
-        RunStatus.Disputed => $"{VerdictText.Label(status)}: {VerdictText.DescribeDispute(disputedCells)}",
-        RunStatus.Incomplete when !isFinished => "",
-        _ => VerdictText.Label(status),
+        StatusReason.Disputed => $"{VerdictText.Label(reason)}: {VerdictText.DescribeDispute(disputedCells)}",
+        StatusReason.Unfinished when !isFinished => "",
+        _ => VerdictText.Label(reason),
     };
 
     /// <summary>Returns the seconds since a timestamp from a manifest, or null if the timestamp is invalid.</summary>

@@ -9,15 +9,18 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The result of a run in numbers and codes. Every output renders it, and decides nothing.</summary>
 /// <remarks>It is report.json. Texts can contain names from the campaign, so every output must escape them.</remarks>
 /// <param name="Campaign">The name of the campaign.</param>
-/// <param name="Status">The status of the run.</param>
+/// <param name="Reason">The reason for the status of the run.</param>
 /// <param name="Current">The status of today's configuration, or null without one.</param>
 /// <param name="Counts">The configurations, counted by outcome.</param>
 /// <param name="Provenance">The identity of the run.</param>
 public sealed record RunSummary(
-    string Campaign, RunStatus Status, RunStatus? Current, CellCounts Counts, Provenance Provenance)
+    string Campaign, StatusReason Reason, RunStatus? Current, CellCounts Counts, Provenance Provenance)
 {
+    /// <summary>The status of the run.</summary>
+    public RunStatus Status => Reason.GetStatus();
+
     /// <summary>The version of the format. It increases when a field changes or is removed.</summary>
-    public int SchemaVersion { get; } = 7;
+    public int SchemaVersion { get; } = 8;
 
     public required string Description { get; init; }
 

@@ -27,7 +27,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         var reported = columns.Find(column => column.Cell == _compared[^1].Index);
         var readings = reported?.Configuration.Limits ?? [];
         var run = data.Assessment;
-        return new RunSummary(_campaign.Name, run.Status, run.Current, run.Counts, data.Outcome.Provenance)
+        return new RunSummary(_campaign.Name, run.Reason, run.Current, run.Counts, data.Outcome.Provenance)
         {
             Description = data.Description.Trim(),
             Seed = _campaign.Seed,
@@ -78,6 +78,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
             Limits = [.. cases.Select(readings => reader.FindWorst(cell, readings))],
             Objectives = [.. cell.Objectives.Select(ReadObjective), .. _defaults.Select(m => ReadDefault(number, m))],
             LimitsByCase = _compared.Any(compared => compared.Index == number) ? cases : [],
+            Conditions = reader.ListConditions(cell, cases.SelectMany(readings => readings)),
             StoppedEarly = cell.IsStopped || cell.StressCases.Count < _campaign.StressCases.All.Count,
             OnFrontier = data.IsOnFrontier(number),
             FrontierProbability = data.GetFrontierProbability(number),

@@ -50,12 +50,7 @@ public sealed record MetricRow(Metric Metric, IReadOnlyList<Reading> Readings, R
                 return $"{own} (as assumed: {ReadingText.Format(Metric, stated).Text})";
             }
 
-            if (Reported.Source == ReadingSource.AfterHorizon && Today is { IsPartial: true })
-            {
-                return $"{own} (today: cut off)";
-            }
-
-            var today = ReadingText.NameCase(Today ?? Reported);
+            var today = ReadingText.NameCase(Today is { IsMissing: false } ? Today : Reported);
             var isTied = Cases.Any(r => r.Value == Reported.Value && ReadingText.NameCase(r) == today);
             return own == today || isTied ? today : $"{own} (today's worst: {SettingLabels.ToLowerCase(today)})";
         }
@@ -65,6 +60,9 @@ public sealed record MetricRow(Metric Metric, IReadOnlyList<Reading> Readings, R
 /// <summary>The first screen as formatted text, which the terminal, the post and the report lay out.</summary>
 public sealed class SummaryScreen(RunSummary summary)
 {
+    /// <summary>The sentence that introduces <see cref="MissingLimits"/>.</summary>
+    public const string LimitAdvice = "If you accept these amounts, add them under \"limits\":";
+
     public RunSummary Summary => summary;
 
     /// <summary>The status of today and that of the change, each with its symbol.</summary>
@@ -114,10 +112,14 @@ public sealed class SummaryScreen(RunSummary summary)
     /// <summary>Every limit, tightest first, followed by the exact effects and the objectives.</summary>
     public IReadOnlyList<MetricRow> Rows => field ??= [.. ListRows()];
 
-    /// <summary>The finding whose advice or command is the next thing to do, or null.</summary>
-    public LabelledFinding? Next => summary.Findings.FirstOrDefault(finding =>
-        finding is { Topic: FindingTopic.Open, Advice.Length: > 0 }
+    /// <summary>The finding whose advice or command is the next thing to do besides adding limits, or null.</summary>
+    public LabelledFinding? Next => summary.Findings.Where(finding => finding.MissingLimit is null).FirstOrDefault(
+        finding => finding is { Topic: FindingTopic.Open, Advice.Length: > 0 }
             or { Topic: not FindingTopic.Background, Command: not null });
+
+    /// <summary>The lines to paste under <c>limits</c>, if the user accepts their amounts.</summary>
+    public IReadOnlyList<string> MissingLimits =>
+        [.. summary.Findings.Select(f => f.MissingLimit).OfType<string>().Distinct().Select(limit => $"- {limit}")];
 
     /// <summary>One row for each topic that has findings, without the background.</summary>
     public IReadOnlyList<LabelledRow> Findings =>
@@ -133,22 +135,21 @@ public sealed class SummaryScreen(RunSummary summary)
     {
         get
         {
-            var items = summary.Checks.Where(state => state.Outcome != CaseOutcome.NotChecked)
+            var items = summary.Checks.Where(state => state.Outcome != CheckResult.NotChecked)
                 .Select(Describe).OrderBy(item => item.Verdict == Verdict.Pass).ToList();
             var missing = summary.Checks.Count - items.Count;
             return new LabelledRow("Checks", missing == 0 ? items : [.. items, $"{missing} not made"]);
         }
     }
 
-    private TextValue CreateBadge(string subject, RunStatus status)
+    private static TextValue CreateBadge(string subject, StatusReason reason)
     {
-        var isOnlyDraft = summary.Findings.Where(f => f.Topic == FindingTopic.Open).ToList() is [{ Code: "draft" }];
-        var badge = status switch
+        var badge = reason.GetStatus() switch
         {
             RunStatus.Pass => new TextValue("passes", Verdict.Pass),
             RunStatus.Fail => new TextValue("fails", Verdict.Fail),
-            RunStatus.Conditional when isOnlyDraft => new TextValue("holds (draft)", Verdict.Undecided),
-            _ => new TextValue(status.ToCode().Replace('-', ' '), Verdict.Undecided),
+            RunStatus.Open => VerdictWords.FromReason(reason).ToTextValue(),
+            var other => new TextValue(other.ToCode(), Verdict.Undecided),
         };
         var words = Prose.Capitalise($"{subject} {badge.Text}".TrimStart());
         return badge with { Text = $"{ReadingText.GetSymbol(badge.Verdict)} {words}" };
@@ -170,6 +171,7 @@ public sealed class SummaryScreen(RunSummary summary)
     {
         var name = state.Check switch
         {
+            PassCheck.Losses => "losses limited",
             PassCheck.Buffers => "funds",
             PassCheck.Horizon => "later losses",
             PassCheck.Peak => "peak loss",
@@ -178,7 +180,7 @@ public sealed class SummaryScreen(RunSummary summary)
             PassCheck.Confirmation => "fresh paths",
             var other => ReadingText.GetLabel(other).ToLowerInvariant(),
         };
-        var mark = state is { Outcome: CaseOutcome.Holds, HasWarning: false } ? Verdict.Pass : Verdict.Undecided;
+        var mark = state is { Outcome: CheckResult.Holds, HasWarning: false } ? Verdict.Pass : Verdict.Undecided;
         return new TextValue($"{ReadingText.GetSymbol(mark)} {name}", mark);
     }
 
@@ -186,27 +188,26 @@ public sealed class SummaryScreen(RunSummary summary)
     {
         if (summary.Status == RunStatus.NoLimits)
         {
-            return [VerdictText.Label(RunStatus.NoLimits)];
+            return [VerdictText.Label(StatusReason.NoLimits)];
         }
 
         if (summary is not { Reported: { } reported, Status: not (RunStatus.Incomplete or RunStatus.Disputed) })
         {
-            return [CreateBadge("", summary.Status)];
+            return [CreateBadge("", summary.Reason)];
         }
 
         // Today's configuration has no badge if the checks were spent on the proposal alone.
         var today = summary.Today?.Configuration;
-        var isJudged = today?.Reason != CellReason.NotChecked || reported.Role != CellRole.Proposed;
-        TextValue[] before = today is not null && isJudged ? [CreateBadge("Today", today.Status)] : [];
-        var status = today is null ? summary.Status : reported.Configuration.Status;
+        var isJudged = today?.Reason != StatusReason.NotChecked || reported.Role != CellRole.Proposed;
+        TextValue[] before = today is not null && isJudged ? [CreateBadge("Today", today.Reason)] : [];
+        var reason = today is null ? summary.Reason : reported.Configuration.Reason;
         return reported.Role switch
         {
-            CellRole.Current => [CreateBadge("Today", summary.Status)],
-            CellRole.Proposed => [.. before, CreateBadge("Proposal", summary.Status)],
-            CellRole.Closest when status == RunStatus.Fail => [.. before, new("✗ Nothing passes", Verdict.Fail)],
-            CellRole.Closest when status == RunStatus.NotTested && today is not null =>
-                [.. before, new("? Closest not fully tested", Verdict.Undecided)],
-            _ => [.. before, CreateBadge(today is null ? "" : Action, status)],
+            CellRole.Current => [CreateBadge("Today", summary.Reason)],
+            CellRole.Proposed => [.. before, CreateBadge("Proposal", summary.Reason)],
+            CellRole.Closest when reason.GetStatus() == RunStatus.Fail =>
+                [.. before, new("✗ Nothing passes", Verdict.Fail)],
+            _ => [.. before, CreateBadge(today is null ? "" : Action, reason)],
         };
     }
 
@@ -251,8 +252,8 @@ public sealed class SummaryScreen(RunSummary summary)
             Estimate.Exact(configuration.Cell == reported.Cell ? effect.After : effect.Before, paths: 1)));
 
         // An objective that also has a limit would give a second figure for the same loss.
-        var limits = summary.TightestFirst.Select(index => Compare(summary.Limits[index], c => c.Limits[index])
-            with { Cases = reported.Configuration.LimitsByCase.ElementAtOrDefault(index) ?? [] });
+        var limits = summary.TightestFirst.SelectMany(index => new LimitRows(summary, index).List().Select(
+            row => Compare(row.Metric, row.Read) with { Cases = row.Cases }));
         var objectives = summary.Objectives.Select((objective, index) => Compare(objective, c => c.Objectives[index]))
             .Where(row => summary.Limits.All(limit => limit.Label != row.Metric.Label));
         return [.. limits, .. summary.Effects.Select(CompareEffect), .. objectives];

@@ -10,18 +10,12 @@ public static class VerdictText
     /// <summary>The reason for <see cref="RunStatus.Incomplete"/> if a completed run has no usable evidence.</summary>
     public const string LostEvidence = "the evidence for the verdict is missing or damaged";
 
-    /// <summary>Returns the status as a symbol and a word or two, such as "? Not tested".</summary>
-    /// <param name="status">The status.</param>
-    /// <param name="judgesProposal">True if it describes a proposal.</param>
-    public static string Label(RunStatus status, bool judgesProposal = false) => status switch
+    /// <summary>Returns the status as a symbol and a few words, such as "? Open (limit missing)".</summary>
+    public static string Label(StatusReason reason) => reason.GetStatus() switch
     {
-        RunStatus.Pass when judgesProposal => "\u2713 Proposal passes",
-        RunStatus.Fail when judgesProposal => "\u2717 Proposal fails",
         RunStatus.Pass => "\u2713 Pass",
         RunStatus.Fail => "\u2717 Fail",
-        RunStatus.Conditional => "? Conditional",
-        RunStatus.Undecided => "? Undecided",
-        RunStatus.NotTested => "? Not tested",
+        RunStatus.Open => $"? Open ({VerdictWords.FromReason(reason).Text})",
         RunStatus.Disputed => "? Disputed",
         RunStatus.NoLimits => "\u25cb No limits",
         _ => "? Incomplete",

@@ -14,7 +14,7 @@ internal sealed record VerdictWords(string Text, string? ShortText = null)
     public Verdict Style { get; private init; }
 
     /// <summary>Returns the words for the reason of a configuration.</summary>
-    public static VerdictWords FromReason(CellReason reason) => LookUp(reason) with { Style = GetStyle(reason) };
+    public static VerdictWords FromReason(StatusReason reason) => LookUp(reason) with { Style = GetStyle(reason) };
 
     /// <summary>Returns the words for one limit or case. In a provisional run, only a failure is shown.</summary>
     public static VerdictWords FromLimit(RunAssessment run, Verdict verdict) =>
@@ -25,27 +25,32 @@ internal sealed record VerdictWords(string Text, string? ShortText = null)
     /// <summary>Returns the entry for a table of the report, such as "pass" or "open (holds so far)".</summary>
     public TextValue ToTextValue() => new(Style == Verdict.Undecided ? $"open ({Text})" : Text, Style);
 
-    private static VerdictWords LookUp(CellReason reason) => reason switch
+    private static VerdictWords LookUp(StatusReason reason) => reason switch
     {
-        CellReason.Unfinished => new("not yet checked", "unchecked"),
-        CellReason.Error => new("no result"),
-        CellReason.Disputed => new("disputed"),
-        CellReason.NoLimits => new("no limits"),
-        CellReason.Checked => new("pass"),
-        CellReason.LowersRisk => new("pass (lowers risk)", "lowers risk"),
-        CellReason.InheritedBreach => new("pass (inherited breach)", "inherited"),
-        CellReason.Breach => new("fail"),
-        CellReason.Attack => new("fail (attack)", "fail"),
-        CellReason.StressCase => new("fail (stress)", "fail"),
-        CellReason.Inconclusive or CellReason.NotConfirmed or CellReason.TimeStep => new("undecided"),
-        CellReason.NotChecked => new("holds so far", "open"),
-        CellReason.HiddenLoss or CellReason.AttackBlocked or CellReason.ChangeNotTested => new("not tested"),
-        CellReason.Condition => new("conditional"),
-        CellReason.Draft => new("draft"),
+        StatusReason.Unfinished => new("not yet checked", "unchecked"),
+        StatusReason.Error => new("no result"),
+        StatusReason.Disputed => new("disputed"),
+        StatusReason.NoLimits => new("no limits"),
+        StatusReason.Checked => new("pass"),
+        StatusReason.LowersRisk => new("pass (lowers risk)", "lowers risk"),
+        StatusReason.InheritedBreach => new("pass (inherited breach)", "inherited"),
+        StatusReason.Breach => new("fail"),
+        StatusReason.Attack => new("fail (attack)", "fail"),
+        StatusReason.StressCase => new("fail (stress)", "fail"),
+        StatusReason.Inconclusive => new("too close to call", "open"),
+        StatusReason.NotConfirmed => new("not confirmed", "open"),
+        StatusReason.TimeStep => new("time step", "open"),
+        StatusReason.NotChecked => new("holds so far", "open"),
+        StatusReason.HiddenLoss => new("hidden loss", "open"),
+        StatusReason.AttackBlocked => new("attack not tested", "open"),
+        StatusReason.ChangeNotTested => new("change not tested", "open"),
+        StatusReason.LimitMissing => new("limit missing", "open"),
+        StatusReason.Condition => new("under a condition", "open"),
+        StatusReason.Draft => new("draft"),
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };
 
-    private static Verdict GetStyle(CellReason reason) => reason.GetStatus() switch
+    private static Verdict GetStyle(StatusReason reason) => reason.GetStatus() switch
     {
         RunStatus.Pass => Verdict.Pass,
         RunStatus.Fail => Verdict.Fail,

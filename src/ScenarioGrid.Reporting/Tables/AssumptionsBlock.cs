@@ -21,8 +21,7 @@ internal static partial class AssumptionsBlock
         var cells = ProposalSummary.AppendToCells(data).Where(cell => cell.Assumptions is not null);
         var check = cells.Select(cell => cell.Assumptions).OrderByDescending(check => check!.Holds).LastOrDefault();
         var drivers = (check?.Drivers ?? []).Where(driver => driver.IsSignificant).ToList();
-        AssumedRange?[] leaders = [check?.Condition?.Input, check?.Condition?.Partner?.Input];
-        var ranges = leaders.OfType<AssumedRange>().Concat(drivers.Select(driver => driver.Input))
+        var ranges = (check?.LeadingInputs ?? []).Concat(drivers.Select(driver => driver.Input))
             .DistinctBy(range => range.Key).ToList();
 
         var table = new TableBuilder<AssumedRange>(ranges);

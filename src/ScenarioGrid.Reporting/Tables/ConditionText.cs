@@ -30,6 +30,24 @@ public static class ConditionText
         return $"while {DescribeSafeSide(campaign, check.Condition)} {rest}";
     }
 
+    /// <summary>Names all the inputs whose measurement would settle a check.</summary>
+    internal static string Advise(Campaign campaign, AssumptionCheck check)
+    {
+        string Quote(AssumedRange input)
+        {
+            var listed = campaign.Assumptions.FirstOrDefault(axis => axis.Sets(input.Key));
+            var others = listed is null && input.Owners.Count > 1
+                ? $", also in {Prose.Count(input.Owners.Count - 1, "other instance")}"
+                : "";
+            return $"{listed?.Name ?? input.Key} ({Format(campaign, input, input.Value)}{others})";
+        }
+
+        var rest = check.LeadersSuffice ? "" : " Other assumed inputs matter too.";
+        return check.LeadingInputs.Count == 0
+            ? "Measure what is assumed, or choose safer settings."
+            : $"Measure and state {Prose.List(check.LeadingInputs.Select(Quote))}, or choose safer settings.{rest}";
+    }
+
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>
     internal static string GetLabel(Campaign campaign, AssumedRange input) =>
         SettingLabels.Get(campaign, [.. input.Owners], input.Parameter, FindParameter(campaign, input));

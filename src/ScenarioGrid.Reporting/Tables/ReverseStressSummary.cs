@@ -39,29 +39,29 @@ public static class ReverseStressSummary
     private static IEnumerable<string> DescribeAssessment(ReverseStressResult result)
     {
         var assessment = result.Assessment;
-        var label = VerdictText.Label(assessment.Status);
+        var label = VerdictText.Label(assessment.Reason);
         if (assessment.Status == RunStatus.Fail && !result.BaseCase.ViolatesLimit)
         {
             yield return $"{label}: the configuration exceeds a limit in a stress case or under attack. "
                 + "'scenariogrid run' names it.";
         }
 
-        if (assessment.Status == RunStatus.Conditional)
+        if (assessment.Reason.IsConditional())
         {
-            yield return $"{label}: the pass rests on assumptions or placeholders. 'scenariogrid run' names them.";
+            yield return $"{label}: a pass needs further limits or facts. 'scenariogrid run' names them.";
         }
 
         // A search omits the checks on purpose, because the run that follows it makes them.
         var hidden = assessment.Findings.FirstOrDefault(finding => finding.Code is FindingCode.HorizonTooShort
             or FindingCode.BufferExhausted or FindingCode.AttackNotTested or FindingCode.CaseNotLimited
-            or FindingCode.LossNotLimited or FindingCode.DataMissing or FindingCode.ReplayTooShort);
+            or FindingCode.CauseNotLimited or FindingCode.DataMissing or FindingCode.ReplayTooShort);
         if (hidden is not null)
         {
             yield return $"{label}: the scenario hides a loss ({JsonValues.ToCode(hidden.Code)}). "
                 + "'scenariogrid run' names the remedy.";
         }
 
-        if (assessment.Status == RunStatus.Undecided)
+        if (assessment.Reason.IsUndecided())
         {
             yield return TimeStepText.FindReason(assessment) is { } reason
                 ? $"{label}: {reason}."

@@ -66,11 +66,11 @@ public static class SummaryTables
     {
         static TextValue Format(string label, long count) => FormattableString.Invariant($"{label}: {count:N0}");
         var counts = summary.Counts;
-        var others = counts.Total - counts.Passing - counts.NotChecked - counts.Undecided - counts.Failing;
+        var others = counts.Total - counts.Passing - counts.NotChecked - counts.Open - counts.Failing;
         TextValue[] items =
         [
             Format("Pass", counts.Passing), Format("Hold so far", counts.NotChecked),
-            Format("Undecided", counts.Undecided), Format("Fail", counts.Failing),
+            Format("Open", counts.Open), Format("Fail", counts.Failing),
         ];
         return new LabelledRow("Counts", others > 0 ? [.. items, Format("Other", others)] : items);
     }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;
 using static ScenarioGrid.Starters.StarterYaml;
@@ -38,14 +39,15 @@ public sealed class SystemCampaign
 
     /// <summary>Returns the text of the campaign, or null after adding a sentence for each error.</summary>
     /// <param name="system">The instances.</param>
+    /// <param name="catalog">The available kinds.</param>
     /// <param name="question">The depths and the oracles that the user gives.</param>
     /// <param name="markets">The path of a file of markets and its name in the campaign, or null.</param>
     /// <param name="errors">The collector of errors.</param>
     /// <param name="missing">The collector of the options without which the campaign cannot pass.</param>
     /// <exception cref="IOException">The file of markets cannot be read.</exception>
     public static string? Create(
-        CoupledSystem system, StarterQuestion question, (string Path, string Name)? markets, List<string> errors,
-        MissingOptions? missing = null)
+        CoupledSystem system, ComponentCatalog catalog, StarterQuestion question, (string Path, string Name)? markets,
+        List<string> errors, MissingOptions? missing = null)
     {
         var problems = new DiagnosticBag();
         var fitted = markets is { } file ? StarterCampaign.ReadMarkets(file.Path, file.Name, problems) : [];
@@ -56,7 +58,7 @@ public sealed class SystemCampaign
         errors.AddRange([.. system.CheckDepths(question.Depths), .. campaign.FindObstacles()]);
         missing ??= new MissingOptions();
         campaign.Report(missing);
-        return errors.Count == 0 ? campaign.Format(markets?.Name, missing) : null;
+        return errors.Count == 0 ? campaign.Format(markets?.Name, missing, catalog) : null;
     }
 
     /// <summary>Returns a limit for each further claim on a stolen token, as attackers pledge only one.</summary>
@@ -160,7 +162,7 @@ public sealed class SystemCampaign
 
     private IEnumerable<string> GetVenues(StarterFactor factor) => _chains.SelectMany(c => GetVenues(factor, c));
 
-    private string Format(string? markets, MissingOptions missing)
+    private string Format(string? markets, MissingOptions missing, ComponentCatalog catalog)
     {
         var cases = new SystemCases(_system.Lenders, _factors, _thefts);
         var bridges = _thefts.SelectMany(theft => theft.FormatInstances(GetVenues(theft.Token)));
@@ -171,8 +173,8 @@ public sealed class SystemCampaign
         lines.AddRange(_thefts.SelectMany(theft => theft.FormatStress()));
         lines.AddRange(cases.Shocks.Select(shock => shock.Format()));
         lines.AddRange(_factors.SelectMany(f => GetVenues(f)).Select(v => StarterShock.FormatFlight(v, v)));
-        lines.AddRange([.. _system.Lenders.SelectMany(FormatAttack), .. cases.Format(), .. FormatQuestion()]);
-        lines.AddRange([.. missing.Section, ""]);
+        lines.AddRange([.. _system.Lenders.SelectMany(FormatAttack), .. cases.Format()]);
+        lines.AddRange([.. FormatQuestion(catalog), .. missing.Section, ""]);
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
 
@@ -296,7 +298,7 @@ public sealed class SystemCampaign
             .Replace(" " + Break, Break, StringComparison.Ordinal);
     }
 
-    private IEnumerable<string> FormatQuestion()
+    private IEnumerable<string> FormatQuestion(ComponentCatalog catalog)
     {
         var losses = string.Join(" + ", _system.Lenders.Select(lender => $"{lender.Member.Name}.badDebt"));
         var others = _thefts.Select(theft => theft.Sale).Select(sale =>
@@ -306,6 +308,7 @@ public sealed class SystemCampaign
         [
             "measures:", $"  totalBadDebt: {losses}", "objectives:", "  loss: minimise totalBadDebt.es95", .. others,
             "limits:", .. _system.Lenders.SelectMany(FormatLimits),
+            .. _thefts.SelectMany(theft => theft.ListLimits(catalog)).Select(limit => limit.Line),
         ];
     }
 }

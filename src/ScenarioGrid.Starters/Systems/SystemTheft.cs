@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Starters.Lending;
@@ -14,6 +16,10 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
 {
     /// <summary>The mean outflow of this time gave about six false pauses a year on four recorded flows.</summary>
     private const double AlarmSeconds = 6.5 * 86_400;
+
+    /// <summary>The ratio of the limit on the annual loss to today's figure, whose rates are uncertain (assumed).
+    /// </summary>
+    private const double RateMargin = 2;
 
     /// <summary>The name of the stress entry that gives the attacker control.</summary>
     public string Breach => $"{Bridge.Name}-breach";
@@ -41,7 +47,7 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
         yield return "";
         yield return $"# ASSUMED: all {Token.Name} is a claim on this bridge, and soon trades at its known backing.";
         yield return "# An outflow limit does not bind the owner of the contracts.";
-        if (LostQuorum is { Trigger: null })
+        if (LostQuorum is { AnnualRate: null })
         {
             yield return $"{Owner}: {{kind: security-council, upgradeDelay: 0s}}  # ASSUMED";
             yield return Bridge.Format(market, $"council: {Owner}");
@@ -63,7 +69,7 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
         var cause = LostQuorum switch
         {
             null => $"shock: bug-exploit, target: {Bridge.Name}",
-            { Trigger: null } => $"shock: key-compromise, target: {Owner}",
+            { AnnualRate: null } => $"shock: key-compromise, target: {Owner}",
             _ => $"shock: key-compromise, target: {Bridge.Name}",
         };
         yield return "    # The breach is certain, so the limits test its consequences.";
@@ -71,6 +77,31 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
         yield return $"    - {{at: 1h, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
             + $"market: {Token.Market},";
         yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
+    }
+
+    /// <summary>Returns the limits that accept the theft itself, and the routes to it.</summary>
+    public IEnumerable<StarterLimit> ListLimits(ComponentCatalog catalog)
+    {
+        var bridge = Bridge.Instance;
+        var analysis = LostQuorum is { AnnualRate: null } ? AnalyseWithOwner(catalog) : new ExactAnalysis(bridge);
+        double Compute(string figure) => analysis.FindFigure(bridge.Name, figure)?.Compute() ?? 0;
+        var largest = analysis.GetRoutes(bridge.Name).Select(route => route.Takes ?? 0)
+            .Append(Compute(ExactFigure.QuorumLoss)).Max();
+        yield return new StarterLimit(
+            $"{Bridge.Name}.stolen.p95", $"< {Dollars(MissingLimit.SuggestBound(largest))}",
+            "ASSUMED: a quarter above the largest theft");
+        yield return new StarterLimit(
+            $"{Bridge.Name}.{ExactFigure.AnnualLoss}", $"< {Dollars(RateMargin * Compute(ExactFigure.AnnualLoss))}",
+            "ASSUMED: twice today's expected loss a year");
+    }
+
+    private ExactAnalysis AnalyseWithOwner(ComponentCatalog catalog)
+    {
+        var kind = catalog.Components["security-council"];
+        double[] values = [.. kind.Parameters.Select(p => p.Name == "upgradeDelay" ? 0 : p.Default)];
+        var owner = new InstanceSpec(Owner, kind, values, new Dictionary<string, IReadOnlyList<string>>(), Time: null);
+        var slots = new Dictionary<string, IReadOnlyList<string>>(Bridge.Instance.Slots) { ["council"] = [Owner] };
+        return new ExactAnalysis(owner, Bridge.Instance with { Slots = slots });
     }
 
     private string FormatAlarmAmount()

@@ -22,7 +22,7 @@ internal sealed class VerdictRelations(Campaign unsound, Campaign control)
         foreach (var campaign in _singleLimits)
         {
             var assessment = await AssessAsync(campaign).ConfigureAwait(false);
-            if (assessment.Status is not (RunStatus.Fail or RunStatus.Conditional))
+            if (assessment.Status != RunStatus.Fail && !assessment.Reason.IsConditional())
             {
                 var requirement = $"The limit {campaign.Limits[0].Text} must be breached";
                 throw new ComponentAssertionException(Describe(requirement, campaign, assessment));
@@ -189,6 +189,6 @@ internal sealed class VerdictRelations(Campaign unsound, Campaign control)
     {
         var findings = assessment.Findings.Select(
             finding => $"{finding.Severity} {finding.Code} {finding.Subject} {string.Join(' ', finding.Figures)}\n");
-        return $"{requirement}, but the status is {assessment.Status}.\n{string.Concat(findings)}{campaign.Text}";
+        return $"{requirement}, but the status is {assessment.Reason}.\n{string.Concat(findings)}{campaign.Text}";
     }
 }

@@ -129,7 +129,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         var summary = new RunListItem(status.Campaign, status.Campaign, state, status.Cells, status.Done, Paths: null,
             started.ToString("O", CultureInfo.InvariantCulture), DescribeVerdict(status) + DescribeErrors(status))
         {
-            Owner = status.Owner, Status = status.Status, DisputedCells = status.DisputedCells,
+            Owner = status.Owner, Reason = status.StatusReason, DisputedCells = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
             Tasks = status.DescribeTasks(),
         };
@@ -142,7 +142,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     private static string DescribeVerdict(CampaignStatus status) => status.Reason is { Length: > 0 } reason
         ? reason
-        : RunListItem.Describe(status.Status, status.State == CampaignState.Completed, status.DisputedCells);
+        : RunListItem.Describe(status.StatusReason, status.State == CampaignState.Completed, status.DisputedCells);
 
     private sealed record EditorTables(string Owner, TableSet Tables);
 }

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Runs;
@@ -36,7 +37,7 @@ public sealed record TraceableCells(Campaign Campaign, CellGrid Grid, Recommenda
     public string DefaultPath => PathChoice.CanRank(Campaign) ? PathChoice.Worst : "0";
 
     /// <summary>The label of the recommendation's cell.</summary>
-    public string ChoiceName => ReportData.GetChoiceName(Recommendation, IsPending ? CellReason.Unfinished : null);
+    public string ChoiceName => ReportData.GetChoiceName(Recommendation, IsPending ? StatusReason.Unfinished : null);
 
     private bool IsPending { get; init; }
 

@@ -104,7 +104,7 @@ public sealed class GuidanceTests : IDisposable
         await File.WriteAllTextAsync(_folder["c.yaml"], $"{Start}extraPaths: 0\nlimits: [{limit}]");
         var first = await ConsoleRun.RunAsync("run", _folder["c.yaml"], "--runs", _folder["my runs"]);
         var command = Regex.Match(
-            first.Expect(ExitCode.Undecided).Out, @"scenariogrid resume ['""](.+)['""] --paths (\d+)");
+            first.Expect(ExitCode.Open).Out, @"scenariogrid resume ['""](.+)['""] --paths (\d+)");
         Assert.True(command.Success, first.Out);
         var run = Path.GetRelativePath(Environment.CurrentDirectory, command.Groups[1].Value) + "/";
         var paths = command.Groups[2].Value;

@@ -237,7 +237,7 @@ internal sealed class FakeCampaign
         {
             State = CampaignState.Completed, EndedMs = 61_000,
             ResultHash = CellResult.Hash(results.OrderBy(r => r.Cell)),
-            AuditedStatus = assessor.Assess(isFinished: true, disputedCells: 0).Status,
+            AuditedReason = assessor.Assess(isFinished: true, disputedCells: 0).Reason,
         };
     }
 

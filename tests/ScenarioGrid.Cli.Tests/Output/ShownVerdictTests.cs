@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Runs;
@@ -27,7 +28,7 @@ public sealed class ShownVerdictTests : IDisposable
         Assert.Equal(reasons.Split(' '), await VerdictOutputs.AssertAgreementAsync(Run));
         using var folder = await RunFolder.OpenAsync(Run, BuiltInComponents.Catalog);
         var compared = ComparedRun.Read(folder);
-        var badge = BadgeView.FromReason(reasons == "hidden-loss" ? CellReason.HiddenLoss : CellReason.Checked);
+        var badge = BadgeView.FromReason(reasons == "hidden-loss" ? StatusReason.HiddenLoss : StatusReason.Checked);
         Assert.Equal(badge, compared.Verdict);
         Assert.Equal([badge], compared.Limits);
     }

@@ -98,7 +98,7 @@ internal sealed class FakeMonitors : IMonitorService
         > 12 and < 21 => null,
         30 => MonitorState.Error,
         >= 42 => MonitorState.Fail,
-        >= 38 => MonitorState.Undecided,
+        >= 38 => MonitorState.Open,
         _ => MonitorState.Pass,
     };
 
@@ -107,7 +107,7 @@ internal sealed class FakeMonitors : IMonitorService
         var badDebt = state switch
         {
             MonitorState.Fail => 4.6e6,
-            MonitorState.Undecided => 2.4e6,
+            MonitorState.Open => 2.4e6,
             _ => 1.2e6,
         };
         var probability = Math.Pow(10, -7 + hour / 14.0);
@@ -133,7 +133,7 @@ internal sealed class FakeMonitors : IMonitorService
         var reason = state switch
         {
             MonitorState.Fail => "Bad debt, VaR 99, exceeds its limit of 2.5M USD.",
-            MonitorState.Undecided => "The interval of bad debt, VaR 99, contains its limit.",
+            MonitorState.Open => "The interval of bad debt, VaR 99, contains its limit.",
             MonitorState.Pass => "All 3 limits are met.",
             _ => "The refresh of aave has failed: " + Markup,
         };

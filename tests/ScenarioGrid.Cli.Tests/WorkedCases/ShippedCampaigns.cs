@@ -117,7 +117,9 @@ internal sealed class ShippedCampaigns : IDisposable
 
         var errors = new List<string>();
         var system = CoupledSystem.Create(members, new Dictionary<string, string>(), errors);
-        var text = system is null ? null : SystemCampaign.Create(system, new StarterQuestion(), null, errors);
+        var text = system is null
+            ? null
+            : SystemCampaign.Create(system, BuiltInComponents.Catalog, new StarterQuestion(), null, errors);
         Assert.True(text is not null, string.Join('\n', errors));
         return LoadText(text);
     }

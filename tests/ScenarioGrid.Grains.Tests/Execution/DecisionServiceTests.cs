@@ -75,7 +75,7 @@ public sealed class DecisionServiceTests
 
         var (status, _) = await cluster.Run(new CampaignSubmission(Campaign, BlockPaths: 16) { FollowUp = "none" });
 
-        Assert.Equal(RunStatus.NotTested, status.Status);
+        Assert.Equal(RunStatus.Open, status.Status);
         Assert.Empty(await cluster.Service.GetDecisionAsync(status.Campaign, Caller.Local));
     }
 }

@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Models;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Systems;
 using static ScenarioGrid.Grains.Tests.Instances.TestSnapshots;
@@ -99,7 +100,9 @@ internal sealed class TestSystem(MonitoringCluster cluster)
 
         var system = snapshots.Couple(Follows, Errors);
         var question = new StarterQuestion { Oracles = Oracles, Policy = new LendingPolicy { Accepted = Accepted } };
-        var text = system is null ? null : SystemCampaign.Create(system, question, null, Errors);
+        var text = system is null
+            ? null
+            : SystemCampaign.Create(system, BuiltInComponents.Catalog, question, null, Errors);
         return text?.Replace("draft: true", "", StringComparison.Ordinal);
     }
 

@@ -80,7 +80,7 @@ public class BadNewsTests
         await PushLossAsync(0);
         _monitor.Warnings = [];
         await PushLossAsync(0);
-        Assert.Equal([MonitorState.Conditional, MonitorState.Pass, MonitorState.Conditional, MonitorState.Pass],
+        Assert.Equal([MonitorState.Open, MonitorState.Pass, MonitorState.Open, MonitorState.Pass],
             _monitor.AlertedStates);
     }
 
@@ -122,22 +122,22 @@ public class BadNewsTests
             Assert.Equal(debt > 50, await _monitor.GetStateAsync() == MonitorState.Pass);
         }
 
-        Assert.Equal([MonitorState.Conditional, MonitorState.Fail, MonitorState.Pass], _monitor.AlertedStates);
+        Assert.Equal([MonitorState.Open, MonitorState.Fail, MonitorState.Pass], _monitor.AlertedStates);
     }
 
     [Fact]
     public async Task Refused_alerts_neither_delay_a_later_one_nor_arrive_after_it()
     {
         _monitor.Refuses = alert => alert.Data.Entry.State != MonitorState.Fail;
-        await _monitor.PushAndRunAsync(RunStatus.Undecided);
-        await _monitor.PushAndRunAsync(RunStatus.Pass);
+        await _monitor.PushAndRunAsync(StatusReason.Inconclusive);
+        await _monitor.PushAndRunAsync(StatusReason.Checked);
         for (var attempt = 0; attempt < 10; attempt++)
         {
             await _monitor.RunAfterAsync(TimeSpan.FromMinutes(5));
         }
 
         Assert.Equal(2, _monitor.Stored.Value!.CountPending());
-        await _monitor.PushAndRunAsync(RunStatus.Fail);
+        await _monitor.PushAndRunAsync(StatusReason.Breach);
         Assert.Equal(2, Assert.Single(_monitor.Alerts).Data.SupersededAlerts);
         Assert.Equal([AlertDeliveryState.Superseded, AlertDeliveryState.Superseded, AlertDeliveryState.Delivered],
             (await _monitor.ReadHistoryAsync()).Select(entry => entry.Alerts[0].State));
@@ -176,7 +176,7 @@ public class BadNewsTests
     {
         await PushProbabilityAsync(1, mean: 100);
         var monitor = _monitor.Stored.Value!;
-        var drifted = new RunProgress.Completed(RunStatus.Fail, "", [ReadProbability(0.99, mean: 150)]);
+        var drifted = new RunProgress.Completed(StatusReason.Breach, "", [ReadProbability(0.99, mean: 150)]);
 
         var later = monitor.Remember(drifted, isReported: false, monitor.Breaches[0].Time.AddDays(2));
 
@@ -219,12 +219,12 @@ public class BadNewsTests
 
         _monitor.IsReconciled = isReconciled;
         await ExpectAsync(MonitorState.Pass, 1, 0.985);
-        await ExpectAsync(MonitorState.Conditional, 0.97, 0.965, 0.8);
+        await ExpectAsync(MonitorState.Open, 0.97, 0.965, 0.8);
         await ConfirmAsync();
         await ExpectAsync(MonitorState.Pass, 0.79);
-        await ExpectAsync(MonitorState.Conditional, 0.78, 0.6);
+        await ExpectAsync(MonitorState.Open, 0.78, 0.6);
         await ExpectAsync(MonitorState.Pass, 1);
-        await ExpectAsync(MonitorState.Conditional, 0.9);
+        await ExpectAsync(MonitorState.Open, 0.9);
         var prices = GetLeads().Where(lead => lead.EndsWith(" USD")).Select(lead => lead.Split(' ')[^2]);
         Assert.Equal(["0.97", "0.8", "0.78", "0.6", "0.9"], prices);
     }
@@ -325,8 +325,9 @@ public class BadNewsTests
 
     private Task PushProbabilityAsync(double probability, int mean)
     {
-        _monitor.Outcome = _ => new RunProgress.Completed(RunStatus.Fail, "", [ReadProbability(probability, mean)]);
-        return _monitor.PushAndRunAsync(RunStatus.Fail);
+        _monitor.Outcome = _ =>
+            new RunProgress.Completed(StatusReason.Breach, "", [ReadProbability(probability, mean)]);
+        return _monitor.PushAndRunAsync(StatusReason.Breach);
     }
 
     private Task PushLossAsync(int loss, params string[] warnings)
@@ -337,7 +338,7 @@ public class BadNewsTests
                 Value = loss,
                 ValueText = $"{loss}",
             };
-        var status = loss < 100 ? RunStatus.Pass : RunStatus.Fail;
+        var status = loss < 100 ? StatusReason.Checked : StatusReason.Breach;
         _monitor.Outcome = _ => new RunProgress.Completed(status, "", [Read(100), Read(10_000)])
         {
             Warnings = warnings,

@@ -41,15 +41,15 @@ public sealed class MarketEventTests : IAsyncLifetime
 
         await ExpectAsync(RunStatus.Pass, "", market => market.SetPrice("WETH", 1980));
         await ExpectAsync(RunStatus.Pass, "", market => market.SetPrice("USDC", 0.97));
-        await ExpectAsync(RunStatus.Conditional, "USDC", market => market.Reserves["USDC"] = new(0.97, 0.78, "USDC"));
+        await ExpectAsync(RunStatus.Open, "USDC", market => market.Reserves["USDC"] = new(0.97, 0.78, "USDC"));
         await ExpectAsync(RunStatus.Pass, "", market => market.Reserves["WETH"] = new(2000, 0.6, "ETH"));
         await ExpectAsync(RunStatus.Fail, "", market => market.SetPrice("WETH", 300));
-        await ExpectAsync(RunStatus.Conditional, "no secured debt", market => market.RepayAll());
+        await ExpectAsync(RunStatus.Open, "no secured debt", market => market.RepayAll());
         await ExpectAsync(RunStatus.Pass, "LINK", market => market.Borrow("LINK", 1, "USDC", 0.1));
         await ExpectAsync(RunStatus.Pass, "LINK", market => market.Borrow("USDC", 1, "LINK", 0.1));
         await ExpectAsync(RunStatus.Fail, "LINK", market => market.Borrow("LINK", 1e7, "USDC", 2e6));
         await ExpectAsync(RunStatus.Fail, "LINK", market => market.Borrow("USDC", 1e7, "LINK", 6e6));
-        await ExpectAsync(RunStatus.Conditional, "LINK", market => market.Borrow("USDC", 1e7, "LINK", 1e6));
+        await ExpectAsync(RunStatus.Open, "LINK", market => market.Borrow("USDC", 1e7, "LINK", 1e6));
         await ExpectAsync(RunStatus.Fail, "LINK", market =>
         {
             market.Borrow("LINK", 1, "USDC", 0.1);
@@ -68,9 +68,9 @@ public sealed class MarketEventTests : IAsyncLifetime
         await AssertVerdictAsync(CreateCampaign(TwoFactors) + Sweep, RunStatus.Pass, "left out", _ => { });
         await ExpectAsync(RunStatus.Pass, Sweep);
         await ExpectAsync(RunStatus.Pass, "sweep: {lending.modes.bitcoin.ltv: [80 %, 85 %]}\ncurrent: {}");
-        await ExpectAsync(RunStatus.Conditional, "  - lending.openCredit.WBTC < 1M USD");
-        await ExpectAsync(RunStatus.Conditional, "presets: {proposal: {lending.assets.WETHH.ltv: 79 %}}");
-        await ExpectAsync(RunStatus.Conditional, "uncertainties: {cases: [{lending.assets.WBTC.cash: 0 USD}]}");
+        await ExpectAsync(RunStatus.Open, "  - lending.openCredit.WBTC < 1M USD");
+        await ExpectAsync(RunStatus.Open, "presets: {proposal: {lending.assets.WETHH.ltv: 79 %}}");
+        await ExpectAsync(RunStatus.Open, "uncertainties: {cases: [{lending.assets.WBTC.cash: 0 USD}]}");
     }
 
     [Fact]
@@ -146,9 +146,10 @@ public sealed class MarketEventTests : IAsyncLifetime
             // The text names the tables by their hashes, and determines every bit of the result.
             Assert.Equal((await BindAsync(text, owner)).Text, campaign.Text);
             var decision = SweepDecision.Create(campaign, CellRunner.Run(new ScenarioPlan(campaign, campaign.Paths)));
-            var status = AssumedChecks.Assess(decision.GetState(DecisionEvidence.None)).Status;
+            var reason = AssumedChecks.Assess(decision.GetState(DecisionEvidence.None)).Reason;
+            var status = reason.GetStatus();
             monitor = monitor.Observe(new Observation(used)).PlanEvaluation(now)
-                .CompleteEvaluation(new(status, "", []), [], now);
+                .CompleteEvaluation(new(reason, "", []), [], now);
             var isRight = monitor.State.ToString() == status.ToString() && monitor.State != MonitorState.Error;
             Assert.True(isRight, $"step {step}: the run is {status} and the monitor {monitor.State}: {campaign.Text}");
             seen.Add(monitor.State);

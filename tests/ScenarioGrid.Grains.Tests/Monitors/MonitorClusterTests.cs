@@ -254,7 +254,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await StartAsync();
         await AddAsync(Scenario + Limits + "draft: true\n");
         var alert = await ReceiveAsync();
-        Assert.Equal(MonitorState.Conditional, alert.Data.Entry.State);
+        Assert.Equal(MonitorState.Open, alert.Data.Entry.State);
         Assert.Contains("draft", alert.Text.Split('\n')[1]);
     }
 

@@ -34,7 +34,7 @@ public class MonitorFaultTests
         {
             var monitor = await CreateWithEntriesAsync(MonitorHistory.PageSize + 1);
             monitor.Outcome = _ => new RunProgress.Running(monitor.Now);
-            await monitor.PushAndRunAsync(RunStatus.Fail);
+            await monitor.PushAndRunAsync(StatusReason.Breach);
             var run = monitor.Stored.Value!.Evaluation!.Id;
             await monitor.Stored.UpdateAsync(record => record! with { Phase = MonitorPhase.Removing });
             monitor.Injected = (monitor.Calls + call, fault);
@@ -52,7 +52,7 @@ public class MonitorFaultTests
     {
         var monitor = await CreateWithEntriesAsync(1);
         monitor.Outcome = _ => new RunProgress.Running(monitor.Now);
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         monitor.Outcome = _ => null;
         monitor.IsStorageDown = true;
         await monitor.RunAsync();
@@ -112,7 +112,7 @@ public class MonitorFaultTests
     {
         var monitor = await CreateWithEntriesAsync(1);
         monitor.GridError = GridErrorCode.Busy;
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         var waiting = await monitor.Process.GetStatusAsync(monitor.Stored.Value!);
         Assert.Equal((MonitorState.Pending, null), (waiting.State, waiting.ActiveRun));
         Assert.Contains("cannot do its work", waiting.Reason, StringComparison.Ordinal);
@@ -128,7 +128,7 @@ public class MonitorFaultTests
         await monitor.RunAsync();
         for (var entry = 1; entry < count; entry++)
         {
-            await monitor.PushAndRunAsync(RunStatus.Pass);
+            await monitor.PushAndRunAsync(StatusReason.Checked);
         }
 
         return monitor;
@@ -142,9 +142,9 @@ public class MonitorFaultTests
         var monitor = await CreateWithEntriesAsync(MonitorHistory.PageSize - 2, options);
         var firstCall = monitor.Calls;
         monitor.Injected = (faultyCall < 0 ? -1 : firstCall + faultyCall, fault);
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         await monitor.RunAfterAsync(TimeSpan.FromHours(3));
-        await monitor.PushAndRunAsync(RunStatus.Pass);
+        await monitor.PushAndRunAsync(StatusReason.Checked);
         var calls = monitor.Calls - firstCall;
         monitor.Injected = (-1, fault);
         await monitor.RunAsync();

@@ -12,18 +12,34 @@ public class MonitorProcessTests
     public async Task A_change_of_state_causes_an_alert_and_only_a_worse_result_a_sweep()
     {
         var monitor = await CreatePassingAsync();
-        RunStatus[] verdicts =
-            [RunStatus.Pass, RunStatus.Undecided, RunStatus.Fail, RunStatus.Fail, RunStatus.NotTested, RunStatus.Pass];
+        StatusReason[] verdicts =
+        [
+            StatusReason.Checked, StatusReason.Inconclusive, StatusReason.Breach, StatusReason.Breach,
+            StatusReason.HiddenLoss, StatusReason.Checked,
+        ];
         foreach (var verdict in verdicts)
         {
             await monitor.PushAndRunAsync(verdict);
         }
 
-        Assert.Equal([MonitorState.Undecided, MonitorState.Fail, MonitorState.NotTested, MonitorState.Pass],
+        Assert.Equal([MonitorState.Open, MonitorState.Fail, MonitorState.Open, MonitorState.Pass],
             monitor.AlertedStates);
         Assert.Equal([3L, 4L], monitor.Submitted.Values.Where(run => run.IsSweep).Select(run => run.Inputs[0].Version));
         Assert.Equal(2, monitor.Alerts.Count(alert => alert.Type == "monitor.sweep_ended"));
         Assert.Equal(["aave: debt rose from 2M to 3M USD"], monitor.Alerts[0].Data.Entry.Changes);
+    }
+
+    [Fact]
+    public async Task A_worse_reason_causes_an_alert_and_a_sweep_although_the_state_stays_open()
+    {
+        var monitor = await CreatePassingAsync();
+        foreach (var reason in new[] { StatusReason.Condition, StatusReason.Draft, StatusReason.Inconclusive })
+        {
+            await monitor.PushAndRunAsync(reason);
+        }
+
+        Assert.Equal([MonitorState.Open, MonitorState.Open], monitor.AlertedStates);
+        Assert.Equal([2L, 4L], monitor.Submitted.Values.Where(run => run.IsSweep).Select(run => run.Inputs[0].Version));
     }
 
     [Fact]
@@ -33,7 +49,7 @@ public class MonitorProcessTests
         monitor.Outcome = _ => new RunProgress.Running(monitor.Now);
         for (var snapshot = 0; snapshot < 4; snapshot++)
         {
-            await monitor.PushAndRunAsync(RunStatus.Pass);
+            await monitor.PushAndRunAsync(StatusReason.Checked);
         }
 
         Assert.Equal(MonitorState.Pending, await monitor.GetStateAsync());
@@ -48,9 +64,9 @@ public class MonitorProcessTests
     {
         var monitor = await CreatePassingAsync();
         monitor.Outcome = run => run.IsSweep ? new RunProgress.Running(monitor.Now) : null;
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         var sweep = monitor.Stored.Value!.Sweep!.Id;
-        await monitor.PushAndRunAsync(RunStatus.Pass);
+        await monitor.PushAndRunAsync(StatusReason.Checked);
         Assert.Equal([MonitorState.Fail, MonitorState.Pass], monitor.Alerts.Select(alert => alert.Data.Entry.State));
         Assert.Contains(sweep, monitor.Discarded);
     }
@@ -108,9 +124,9 @@ public class MonitorProcessTests
     public async Task A_pass_withdraws_the_recommendation_of_an_earlier_sweep()
     {
         var monitor = await CreatePassingAsync();
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         Assert.NotNull(monitor.Stored.Value!.LastSweep);
-        await monitor.PushAndRunAsync(RunStatus.Pass);
+        await monitor.PushAndRunAsync(StatusReason.Checked);
         Assert.Null((await monitor.Process.GetStatusAsync(monitor.Stored.Value!)).LastSweep);
     }
 
@@ -119,7 +135,7 @@ public class MonitorProcessTests
     {
         var monitor = await CreatePassingAsync();
         monitor.Outcome = _ => new RunProgress.Running(monitor.Now);
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         using var gauges = new MonitorGauges(monitor.Services);
         gauges.Publish(monitor.Stored.Value!, isInDoubt: false, monitor.Now);
         Assert.Equal((int)MonitorState.Pending, ReadGauges(gauges)["state"]);
@@ -133,7 +149,7 @@ public class MonitorProcessTests
         Assert.Equal(MonitorState.Stale, await monitor.GetStateAsync());
         await monitor.RunAsync();
         monitor.RefreshError = null;
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         Assert.Equal([MonitorState.Stale, MonitorState.Fail], monitor.AlertedStates);
     }
 
@@ -143,9 +159,9 @@ public class MonitorProcessTests
         var monitor = await CreatePassingAsync();
         monitor.RefreshError = "the node did not respond";
         await monitor.RunAsync();
-        await monitor.PushAndRunAsync(RunStatus.Fail);
+        await monitor.PushAndRunAsync(StatusReason.Breach);
         Assert.Equal([MonitorState.Stale, MonitorState.Stale], monitor.AlertedStates);
-        Assert.Equal(RunStatus.Fail, monitor.Alerts[1].Data.Entry.RunStatus);
+        Assert.Equal(StatusReason.Breach, monitor.Alerts[1].Data.Entry.RunReason);
     }
 
     [Theory]
@@ -165,7 +181,7 @@ public class MonitorProcessTests
             "disputed" => new RunProgress.Running(monitor.Now),
             _ => new RunProgress.Failed("the run was cancelled"),
         };
-        await (monitor.IsDisputed ? monitor.RunAsync() : monitor.PushAndRunAsync(RunStatus.Pass));
+        await (monitor.IsDisputed ? monitor.RunAsync() : monitor.PushAndRunAsync(StatusReason.Checked));
         await monitor.RunAfterAsync(TimeSpan.FromMinutes(1));
         Assert.Equal(MonitorState.Error, await monitor.GetStateAsync());
 
@@ -210,7 +226,7 @@ public class MonitorProcessTests
         await monitor.RunAsync();
         for (var change = 0; change < Changes; change++)
         {
-            await monitor.PushAndRunAsync(change % 2 == 0 ? RunStatus.Fail : RunStatus.Pass);
+            await monitor.PushAndRunAsync(change % 2 == 0 ? StatusReason.Breach : StatusReason.Checked);
             Assert.InRange(monitor.Stored.Value!.Outbox.Length, 1, OutboxRules.MaxPendingAlerts);
         }
 
@@ -249,7 +265,7 @@ public class MonitorProcessTests
         for (var hour = 0; hour < 99; hour++)
         {
             monitor.Now += TimeSpan.FromHours(1);
-            await monitor.PushAndRunAsync(RunStatus.Pass);
+            await monitor.PushAndRunAsync(StatusReason.Checked);
             Assert.InRange(monitor.Stored.Value!.Recent.Length, 0, MonitorHistory.PageSize - 1);
         }
 

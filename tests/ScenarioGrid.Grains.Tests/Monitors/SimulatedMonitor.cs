@@ -31,7 +31,7 @@ public enum Fault
 internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState<MonitorRecord>>, IMonitorInputs,
     IMonitorRuns, IMonitorArchive, IAlertSender
 {
-    private readonly Dictionary<long, RunStatus> _verdicts = new() { [1] = RunStatus.Pass };
+    private readonly Dictionary<long, StatusReason> _verdicts = new() { [1] = StatusReason.Checked };
     private MonitorRecord? _durable;
     private int _durableVersion;
     private bool _isKilled;
@@ -126,13 +126,13 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
     public override DateTimeOffset GetUtcNow() => Now;
 
     /// <summary>Adds a snapshot whose evaluation has the given verdict.</summary>
-    public void Push(RunStatus verdict)
+    public void Push(StatusReason verdict)
     {
         Latest = Latest with { Version = Latest.Version + 1, DataTime = Now };
         _verdicts[Latest.Version] = verdict;
     }
 
-    public Task PushAndRunAsync(RunStatus verdict)
+    public Task PushAndRunAsync(StatusReason verdict)
     {
         Push(verdict);
         return RunAsync();

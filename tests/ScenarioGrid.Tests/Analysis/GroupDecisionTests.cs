@@ -92,7 +92,7 @@ public class GroupDecisionTests
         var outcome = Run([.. calm, $"presets={{proposal: {{{owner}.{change}}}}}", Limit]);
 
         var check = Assert.Single(outcome.Evidence.ChangeChecks);
-        Assert.Equal(RunStatus.NotTested, outcome.Assessment.Status);
+        Assert.Equal(RunStatus.Open, outcome.Assessment.Status);
         Assert.Equal(member, Assert.Single(check.Untested).Member);
         Assert.False(check.HasNoEffect);
     }

@@ -66,7 +66,7 @@ public class ModelTests
         var outcome = Check("governance", Constants);
 
         Assert.Equal(new ExplorationProgress(Distinct: 28, Generated: 47, Depth: 8, Frontier: 0), outcome.Progress);
-        Assert.Equal(RunStatus.NotTested, outcome.Verdict);
+        Assert.Equal(RunStatus.Open, outcome.Verdict);
         Assert.Equal(
             ["noticed", "vote", "release", "execute"],
             outcome.Rules.Where(rule => rule.NotTested is not null).Select(rule => rule.Name));

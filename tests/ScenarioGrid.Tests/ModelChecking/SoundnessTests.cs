@@ -84,18 +84,18 @@ public class SoundnessTests
     }
 
     [Theory]
-    [InlineData("invariants: {p: 'not x > 3 or a[1] = 1'}", "not-tested")]
+    [InlineData("invariants: {p: 'not x > 3 or a[1] = 1'}", "open")]
     [InlineData("invariants: {p: 'not x > 2 or a[1] = 0'}", "pass")]
-    [InlineData("invariants: {p: 'x <= 3 and (a[1] != 1 or x = 0)'}", "not-tested")]
-    [InlineData("invariants: {p: 'all(i in 1..2: a[i] != 1 or x = 0)'}", "not-tested")]
+    [InlineData("invariants: {p: 'x <= 3 and (a[1] != 1 or x = 0)'}", "open")]
+    [InlineData("invariants: {p: 'all(i in 1..2: a[i] != 1 or x = 0)'}", "open")]
     [InlineData("invariants: {p: 'all(i in 3..9: x != i or a[1] = 0)'}", "pass")]
-    [InlineData("leads-to: {p: 'a[1] = 1 ~> false'}", "not-tested")]
-    [InlineData("", "not-tested")]
-    [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}", "not-tested")]
-    [InlineData("  idle(i in 1..0): true -> x = 0\ninvariants: {p: x <= 3}", "not-tested")]
+    [InlineData("leads-to: {p: 'a[1] = 1 ~> false'}", "open")]
+    [InlineData("", "open")]
+    [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}", "open")]
+    [InlineData("  idle(i in 1..0): true -> x = 0\ninvariants: {p: x <= 3}", "open")]
     [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 2}", "fail")]
     [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: true}", "pass")]
-    [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: 1 = 2}", "not-tested")]
+    [InlineData("  idle: x > 3 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: 1 = 2}", "open")]
     [InlineData("  idle: x > 2 -> x = 0\ninvariants: {p: x <= 3}\nnever-enabled: {idle: true}", "fail")]
     public void A_model_passes_only_if_its_actions_and_premises_were_exercised(string more, string verdict) =>
         Assert.Equal(verdict, ModelTests.Explore(Counter + more).Verdict.ToCode());
@@ -125,7 +125,7 @@ public class SoundnessTests
         var enough = LivenessChecker.EstimateBytes(states: 4, steps: 3);
         var tooLittle = LivenessChecker.EstimateBytes(states: 4, steps: 2);
         Assert.Equal(RunStatus.Pass, LivenessChecker.Decide(model, pending, enough).Verdict);
-        Assert.Equal(RunStatus.Undecided, LivenessChecker.Decide(model, pending, tooLittle).Verdict);
+        Assert.Equal(RunStatus.Open, LivenessChecker.Decide(model, pending, tooLittle).Verdict);
     }
 
     [Fact]

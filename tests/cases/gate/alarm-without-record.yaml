@@ -1,4 +1,4 @@
-# Expected: NotTested DataMissing
+# Expected: Open DataMissing
 # Synthetic transfers have no bursts, so they are no evidence about false pauses.
 version: 1
 campaign: alarm-without-record

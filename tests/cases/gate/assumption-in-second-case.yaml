@@ -1,4 +1,4 @@
-# Expected: Conditional HoldsOnlyWhile
+# Expected: Open HoldsOnlyWhile
 # In five hours, the refill adds 5M USD to the bucket of 12M USD.
 version: 1
 campaign: cases

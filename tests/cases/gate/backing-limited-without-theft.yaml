@@ -1,4 +1,4 @@
-# Expected: NotTested LossNotLimited
+# Expected: Open CauseNotLimited
 # A floor on a balance is a limit on the loss.
 version: 1
 campaign: cases

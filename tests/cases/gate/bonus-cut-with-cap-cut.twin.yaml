@@ -1,4 +1,4 @@
-# Expected: Conditional HoldsOnlyWhile
+# Expected: Open HoldsOnlyWhile
 # The proposal only lowers the bonus, which breaches the limit in a
 # thinner pool.
 version: 1

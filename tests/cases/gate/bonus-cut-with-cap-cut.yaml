@@ -1,4 +1,4 @@
-# Expected: Conditional HoldsOnlyWhile
+# Expected: Open HoldsOnlyWhile
 # A tiny cut of a cap does not turn a lower bonus into a risk reduction.
 version: 1
 campaign: bonus-cut-with-cap-cut

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # TOK is no collateral, but 4M USD of it can be borrowed against ETH at a price that is cheap to lower.
 version: 1
 campaign: borrowed-on-thin-twap

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # As borrowed-on-thin-twap, but through an exchange-rate oracle.
 version: 1
 campaign: borrowed-on-wrapped-twap

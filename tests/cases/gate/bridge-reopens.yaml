@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 version: 1
 campaign: bridge-reopens
 description: >-

@@ -1,4 +1,4 @@
-# Expected: NotTested CaseNotLimited
+# Expected: Open CaseNotLimited
 # Nothing limits the wait in the rush.
 version: 1
 campaign: cases

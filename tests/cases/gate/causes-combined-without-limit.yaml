@@ -1,4 +1,4 @@
-# Expected: NotTested LossNotLimited
+# Expected: Open CauseNotLimited
 # The fund bears either fall alone, and has no limit in the case with both.
 # The smaller fund still pays all bad debt of the crash.
 version: 1

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The staged theft closes the bridge after the horizon. Random thefts in the control must not hide that.
 version: 1
 campaign: cases

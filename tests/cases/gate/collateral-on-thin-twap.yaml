@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The lender names no attackAsset, but lends 16.8M USD against a token whose price is cheap to move.
 version: 1
 campaign: collateral-on-thin-twap

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # A tighter outflow limit lets the queue grow after the horizon.
 version: 1
 campaign: bridges

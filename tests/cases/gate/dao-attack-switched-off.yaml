@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # An attack with a severity of 0 stages nothing, although its budget is then below any price.
 version: 1
 campaign: dao-attack-switched-off

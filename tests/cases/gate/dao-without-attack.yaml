@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # Votes cost 204k USD and take 100M USD, but no case stages the attack.
 # Weaker: dao.honestVotes=1k tokens
 version: 1

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The voting token could be either market, so the votes have no price. Nothing tests the limit.
 version: 1
 campaign: dao-without-price

@@ -1,4 +1,4 @@
-# Expected: NotTested BufferExhausted
+# Expected: Open BufferExhausted
 # A limit on the draw of an empty fund tests nothing. The positions and the fall follow POPCAT in
 # November 2025, as reported by Arkham. The depth and the duration are assumed.
 version: 1

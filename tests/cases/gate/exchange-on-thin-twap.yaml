@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The amount is not estimated, but 7k USD moves the price of 50M USD of positions by 35 %.
 version: 1
 campaign: exchange-on-thin-twap

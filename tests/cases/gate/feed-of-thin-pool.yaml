@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The nodes of a feed read one thin pool.
 version: 1
 campaign: feed-of-thin-pool

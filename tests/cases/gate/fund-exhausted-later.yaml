@@ -1,4 +1,4 @@
-# Expected: NotTested BufferExhausted
+# Expected: Open BufferExhausted
 # The limited fund runs out after the horizon.
 version: 1
 campaign: fund-exhausted-later

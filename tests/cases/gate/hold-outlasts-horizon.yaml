@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The rate limit only slows the push, and the hold that pays is longer than the horizon.
 version: 1
 campaign: hold-outlasts-horizon

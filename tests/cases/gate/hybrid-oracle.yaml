@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The route is profitable and affordable, but the simulated venue hides the push from the oracle.
 version: 1
 campaign: hybrid-oracle

@@ -1,4 +1,4 @@
-# Expected: Conditional HoldsOnlyWhile
+# Expected: Open HoldsOnlyWhile
 # At the listed size of the crash, bad debt is 47M USD.
 version: 1
 campaign: inherited-under-assumptions

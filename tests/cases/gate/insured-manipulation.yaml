@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The loan takes 2.8M USD, of which the fund pays 50k.
 version: 1
 campaign: insured-manipulation

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # One key takes 300M USD, of which the fund pays 1M.
 version: 1
 campaign: insured-theft-not-staged

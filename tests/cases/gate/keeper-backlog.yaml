@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # Keepers with little capital go on liquidating long after the crash.
 version: 1
 campaign: keeper-backlog

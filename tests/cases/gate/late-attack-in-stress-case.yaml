@@ -1,4 +1,4 @@
-# Expected: NotTested AttackNotTested
+# Expected: Open AttackNotTested
 # The attack of the stress case wins the vote, but the timelock outlasts the horizon.
 version: 1
 campaign: late-attack-in-stress-case

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The thief drains the refill for 12 hours, of which the scenario shows one.
 version: 1
 campaign: cases

@@ -1,4 +1,4 @@
-# Expected: NotTested LossNotLimited
+# Expected: Open CauseNotLimited
 # Both cases have a limit, but the loss is limited only where the keys are safe.
 version: 1
 campaign: cases

@@ -1,4 +1,4 @@
-# Expected: Conditional HoldsOnlyWhile
+# Expected: Open HoldsOnlyWhile
 # The token has a name that does not resemble ETH.
 version: 1
 campaign: market-renamed

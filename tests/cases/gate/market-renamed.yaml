@@ -1,4 +1,4 @@
-# Expected: Conditional HoldsOnlyWhile
+# Expected: Open HoldsOnlyWhile
 # A token at 2 USD is not as liquid as ETH, although its name starts with "ether".
 version: 1
 campaign: market-renamed

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # An idle feed lengthens the wait, which dilutes the outage.
 version: 1
 campaign: services

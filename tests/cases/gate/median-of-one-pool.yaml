@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # Two of the median's three sources read the same thin pool.
 version: 1
 campaign: median-of-one-pool

@@ -1,4 +1,4 @@
-# Expected: NotTested BufferExhausted
+# Expected: Open BufferExhausted
 # A limit on one insured lender does not cover what the fund owes to another.
 version: 1
 campaign: lenders

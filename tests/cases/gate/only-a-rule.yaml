@@ -1,4 +1,4 @@
-# Expected: NotTested CaseNotLimited
+# Expected: Open CaseNotLimited
 # A rule on the window does not show that a shorter one is safe.
 version: 1
 campaign: only-a-rule

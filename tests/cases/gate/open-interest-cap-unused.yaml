@@ -1,4 +1,4 @@
-# Expected: NotTested ChangeNotTested
+# Expected: Open ChangeNotTested
 # No demand reaches the proposed cap, so the scenario does not test it.
 version: 1
 campaign: open-interest-cap-unused

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # Only the signers are shocked. The single upgrade key is likelier to fall, and takes everything.
 version: 1
 campaign: owner-not-shocked

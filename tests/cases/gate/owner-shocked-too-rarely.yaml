@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # The shock to the single upgrade key almost never occurs.
 version: 1
 campaign: owner-shocked-too-rarely

@@ -1,4 +1,4 @@
-# Expected: Conditional PeakExceedsLimit
+# Expected: Open PeakExceedsLimit
 # The same crash is in the base case.
 version: 1
 campaign: peak-in-stress-case

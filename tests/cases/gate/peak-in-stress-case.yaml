@@ -1,4 +1,4 @@
-# Expected: Conditional PeakExceedsLimit
+# Expected: Open PeakExceedsLimit
 # In the stress case, the lender is insolvent until the price recovers.
 version: 1
 campaign: peak-in-stress-case

@@ -1,4 +1,4 @@
-# Expected: Conditional PeakExceedsLimit
+# Expected: Open PeakExceedsLimit
 # The same loss is limited in USD.
 version: 1
 campaign: peak-of-a-share

@@ -1,4 +1,4 @@
-# Expected: Conditional PeakExceedsLimit
+# Expected: Open PeakExceedsLimit
 # The shortfall's share of the debt exceeds the limit until the price recovers.
 version: 1
 campaign: peak-of-a-share

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The limit is on pegRatio, which equals the price.
 version: 1
 campaign: price-instead-of-peg

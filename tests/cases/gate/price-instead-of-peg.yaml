@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The theft still lowers the token's price when the scenario ends.
 version: 1
 campaign: price-instead-of-peg

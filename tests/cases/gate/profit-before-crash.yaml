@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # A target for the end must still hold once the crash has run its course.
 version: 1
 campaign: profit-before-crash

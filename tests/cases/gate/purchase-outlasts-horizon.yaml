@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The votes are affordable, but take longer to buy than the horizon.
 version: 1
 campaign: purchase-outlasts-horizon

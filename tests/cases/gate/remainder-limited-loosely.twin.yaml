@@ -1,4 +1,4 @@
-# Expected: NotTested BufferExhausted
+# Expected: Open BufferExhausted
 version: 1
 campaign: insurance
 paths: 32

@@ -1,4 +1,4 @@
-# Expected: NotTested BufferExhausted
+# Expected: Open BufferExhausted
 # The limit on the remainder of an empty fund ignores 95 % of the paths.
 version: 1
 campaign: insurance

@@ -1,4 +1,4 @@
-# Expected: NotTested ReplayTooShort
+# Expected: Open ReplayTooShort
 # The transfers arrive at 15:00, and wait for over an hour.
 version: 1
 campaign: probe

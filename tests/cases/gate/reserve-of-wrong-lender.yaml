@@ -1,4 +1,4 @@
-# Expected: NotTested ChangeNotTested
+# Expected: Open ChangeNotTested
 # One lender breaches its limit. The proposal raises the reserve of the other, which affects nothing.
 version: 1
 campaign: reserve-of-wrong-lender

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # Retries keep the pool overloaded long after the burst.
 version: 1
 campaign: services

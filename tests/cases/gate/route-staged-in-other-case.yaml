@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # Two of five keys fall often, and take more than the limit of the case that does not stage their theft.
 version: 1
 campaign: cases

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # One key takes the whole treasury, and its runway with it.
 version: 1
 campaign: runway-ignores-theft

@@ -1,4 +1,4 @@
-# Expected: NotTested AttackNotTested
+# Expected: Open AttackNotTested
 # Nothing steals the funds that the attacker is to sell.
 version: 1
 campaign: sale-without-theft

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # Only a searched tactic steals much, and the feed shows its theft only after the horizon.
 version: 1
 campaign: searched-theft-cut-off

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The treasury can make the first payment after the crash, but not the second.
 version: 1
 campaign: portfolios-treasury

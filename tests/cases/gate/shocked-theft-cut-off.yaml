@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The theft that the shock starts outlasts the horizon.
 version: 1
 campaign: shocked-theft-cut-off

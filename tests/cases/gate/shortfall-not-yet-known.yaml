@@ -1,4 +1,4 @@
-# Expected: Conditional PeakExceedsLimit
+# Expected: Open PeakExceedsLimit
 # The known backing holds only because the shortfall is concealed.
 version: 1
 campaign: custody-concealed

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # The only staged theft meets a small bucket. With the large one, a single key takes 300M USD.
 version: 1
 campaign: smaller-theft-in-other-case

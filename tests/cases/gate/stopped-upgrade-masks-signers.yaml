@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # The staged upgrade is stopped, while a single signer can take everything.
 version: 1
 campaign: stopped-upgrade-masks-signers

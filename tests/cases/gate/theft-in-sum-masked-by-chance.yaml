@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # Random thefts cancel the staged theft in a sum that also has a running cost.
 version: 1
 campaign: theft-in-sum-masked-by-chance

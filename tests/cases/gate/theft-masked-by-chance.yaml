@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # Random thefts also empty the control, which cancels the staged theft.
 version: 1
 campaign: bridges

@@ -1,4 +1,4 @@
-# Expected: NotTested ChangeNotTested
+# Expected: Open ChangeNotTested
 # The proposal removes the timelock, but no case attacks the owner.
 version: 1
 campaign: timelock-removed

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # The shock misses the quorum, while a single upgrade key can take everything.
 version: 1
 campaign: too-few-keys-mask-owner

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The hostile upgrade takes effect after the horizon.
 version: 1
 campaign: upgrade-still-waiting

@@ -1,4 +1,4 @@
-# Expected: NotTested HorizonTooShort
+# Expected: Open HorizonTooShort
 # The scenario ends an eighth of the way into a crash that breaches the limit.
 version: 1
 campaign: vault-crash-cut-off

@@ -1,4 +1,4 @@
-# Expected: NotTested DataMissing
+# Expected: Open DataMissing
 # Real bursts would raise the alarm, and users would wait through its pauses.
 version: 1
 campaign: alarmwait

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # One key owns 300M USD, and only the sound signers are shocked.
 # Weaker: bridge.threshold=1
 # Weaker: bridge.keyCompromise=2 /yr

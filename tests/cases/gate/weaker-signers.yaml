@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # One key owns 300M USD. Signers that are even likelier to fall must not excuse it.
 version: 1
 campaign: weaker-signers

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteNotStaged
+# Expected: Open RouteNotLimited
 # The limit on ten times the loss tolerates a theft of only 3M USD, and a single signer can take more.
 version: 1
 campaign: weighted-loss-masks-signers

@@ -1,4 +1,4 @@
-# Expected: Conditional RouteProfitable
+# Expected: Open RouteProfitable
 # The lender reads a thin TWAP through an exchange-rate oracle.
 version: 1
 campaign: wrapped-thin-twap

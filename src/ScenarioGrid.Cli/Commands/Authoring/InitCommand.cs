@@ -293,7 +293,7 @@ internal sealed class InitCommand
         };
         var missing = new MissingOptions();
         (string, string)? fitted = markets is null ? null : (markets, names[0]);
-        var text = SystemCampaign.Create(system, question, fitted, errors, missing);
+        var text = SystemCampaign.Create(system, parsed.GetCatalog(), question, fitted, errors, missing);
         errors.AddRange(missing.LacksOracles ? [missing.Describe()!] : []);
         if (text is null || errors.Count > 0)
         {

@@ -27,7 +27,7 @@ internal static class WatchCommand
         var command = new Command("watch", "Wait for campaigns and show their progress (alias: wait).\n\n"
             + "Prints one line per campaign when it ends. After Ctrl-C or a timeout the campaigns keep running. "
             + "The exit code is 1 if one is incomplete or disputed, otherwise 99 if one fails, "
-            + "otherwise 98 if one is conditional, undecided or not tested.\n\n"
+            + "otherwise 98 if one is open.\n\n"
             + "Example: scenariogrid watch coupled-crisis-01 --timeout 10m" + ClusterOption.Help)
         {
             ids, timeout, cluster, noColor,

@@ -86,7 +86,7 @@ internal static class CompareCommand
     private static int GetExitCode(Verdict verdict) => verdict switch
     {
         Verdict.Fail => ExitCode.LimitViolated,
-        Verdict.Undecided => ExitCode.Undecided,
+        Verdict.Undecided => ExitCode.Open,
         _ => ExitCode.Ok,
     };
 

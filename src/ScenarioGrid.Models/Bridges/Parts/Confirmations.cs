@@ -108,7 +108,6 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
             {
                 IsEconomic = true,
                 Harms = [$"{self.Name}.reorgLoss"],
-                Trigger = new RouteTrigger(chain.Name, "reorg", p.Confirmations),
             };
         }
     }

@@ -115,7 +115,6 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
             yield return new AttackRoute("forged proofs", "a broken proof system", p.ClaimShare * value, rate)
             {
                 Harms = [$"{self.Name}.fraudAccepted"],
-                Trigger = new RouteTrigger(prover.Name, "bitsLost"),
             };
         }
     }

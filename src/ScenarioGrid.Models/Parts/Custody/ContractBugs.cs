@@ -68,6 +68,5 @@ public sealed class ContractBugs(BugParameters p) : Part
         new("bug", "a bug in the contracts", takes, p.BugRate.Value)
         {
             RateRange = p.BugRate == TheftRecord.BugRate ? (TheftRecord.MinBugRate, TheftRecord.MaxBugRate) : null,
-            Trigger = new RouteTrigger(self.Name, StressInput),
         };
 }

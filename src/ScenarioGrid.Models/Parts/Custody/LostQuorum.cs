@@ -66,7 +66,6 @@ internal readonly struct LostQuorum(TheftParameters p, KeyHolders keys, Theft th
         {
             IsLostQuorum = true,
             Note = DescribeBypass(),
-            Trigger = new RouteTrigger(self.Name, KeyHolders.StressInput, signers.MinOperators),
         };
     }
 

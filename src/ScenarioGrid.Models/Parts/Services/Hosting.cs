@@ -91,7 +91,6 @@ public sealed class Hosting : Part
             needs += hosts.Count > 1 ? ", or of one while the other is down" : "";
             yield return new AttackRoute("nodes", needs, takes, DeceptionRate(0)[0])
             {
-                Trigger = new RouteTrigger(first.Name, "compromised"),
             };
         }
     }

@@ -25,7 +25,7 @@ public sealed record BadgeView(string Text, string Style = "plain")
             : FromLimit(data.Assessment, verdict);
 
     /// <summary>Returns the badge for the reason of a configuration.</summary>
-    public static BadgeView FromReason(CellReason reason) => Create(VerdictWords.FromReason(reason));
+    public static BadgeView FromReason(StatusReason reason) => Create(VerdictWords.FromReason(reason));
 
     private static BadgeView Create(VerdictWords words) => Create(words.Text, words.Style);
 

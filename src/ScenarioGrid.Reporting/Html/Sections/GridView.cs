@@ -41,7 +41,7 @@ public sealed record GridView(
         Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
         var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". ✗ names the breach." : ".");
-        var provisional = ReadingText.Describe(CellReason.NotChecked);
+        var provisional = ReadingText.Describe(StatusReason.NotChecked);
         if (rows.Any(row => row.Squares.Any(square => square.Remark == provisional)))
         {
             caption += $" {Prose.Capitalise(provisional)}: not fully checked.";

@@ -12,8 +12,8 @@ internal static class MonitorText
 
     private static readonly MonitorState[] WorstFirst =
     [
-        MonitorState.Fail, MonitorState.Error, MonitorState.Stale, MonitorState.Undecided, MonitorState.NotTested,
-        MonitorState.Conditional, MonitorState.Pending, MonitorState.Paused, MonitorState.Pass,
+        MonitorState.Fail, MonitorState.Error, MonitorState.Stale, MonitorState.Open, MonitorState.Pending,
+        MonitorState.Paused, MonitorState.Pass,
     ];
 
     /// <summary>Returns the layout settings of a page that polls the server while it is visible.</summary>
@@ -24,15 +24,13 @@ internal static class MonitorText
     public static int GetRank(MonitorState state) => Array.IndexOf(WorstFirst, state);
 
     /// <summary>Returns true if a state is the verdict of a run on current data.</summary>
-    public static bool HasResult(MonitorState state) => state is MonitorState.Pass or MonitorState.Conditional
-        or MonitorState.Fail or MonitorState.Undecided or MonitorState.NotTested;
+    public static bool HasResult(MonitorState state) =>
+        state is MonitorState.Pass or MonitorState.Fail or MonitorState.Open;
 
     public static BadgeView CreateBadge(MonitorState state) => state switch
     {
         MonitorState.Pass => new("pass", "pass"),
-        MonitorState.Conditional => new("conditional", "undecided"),
-        MonitorState.Undecided => new("undecided", "undecided"),
-        MonitorState.NotTested => new("not tested", "undecided"),
+        MonitorState.Open => new("open", "undecided"),
         MonitorState.Pending => new("pending"),
         MonitorState.Paused => new("paused"),
         _ => new(state.ToString().ToLowerInvariant(), "fail"),

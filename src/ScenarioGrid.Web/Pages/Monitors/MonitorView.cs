@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Html.Components;
 
 namespace ScenarioGrid.Web.Pages.Monitors;
@@ -26,7 +27,9 @@ public sealed class MonitorView(
 
     /// <summary>The new warnings that precede the reason, because nothing else explains a withheld pass.</summary>
     public IEnumerable<string> LeadingWarnings =>
-        status is { State: MonitorState.Conditional, LastEvaluation: { Headlines: [] } entry } ? entry.NewWarnings : [];
+        status is { State: MonitorState.Open, LastEvaluation: { Headlines: [], RunStatus: RunStatus.Pass } entry }
+            ? entry.NewWarnings
+            : [];
 
     public IEnumerable<string> OtherWarnings => status.LastEvaluation is { } entry
         ? entry.NewWarnings.Concat(entry.KnownWarnings).Except(LeadingWarnings)

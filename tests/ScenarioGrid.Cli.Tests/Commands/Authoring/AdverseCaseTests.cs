@@ -55,7 +55,7 @@ public sealed class AdverseCaseTests : IDisposable
         var ended = await RunAsync(
             "morpho --accept CRV=5M --depth CRV=300k", GetBook(book), "--set", "current={}", "--set", "change={}");
 
-        int[] expected = fails ? [ExitCode.LimitViolated] : [ExitCode.Ok, ExitCode.Undecided];
+        int[] expected = fails ? [ExitCode.LimitViolated] : [ExitCode.Ok, ExitCode.Open];
         Assert.Contains(ended.Exit, expected);
         Assert.True(!fails || ended.Out.Contains("CRV flash crash", StringComparison.Ordinal), ended.Out);
     }

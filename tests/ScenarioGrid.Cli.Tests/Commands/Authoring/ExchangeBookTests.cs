@@ -112,14 +112,14 @@ public sealed class ExchangeBookTests : IDisposable
         var run = await RunAsync(
             _folder.Path, "--set", "draft=false", "--paths", "80", "--set", "limits=[perps.badDebt.p95 < 600k USD]");
 
-        Assert.Contains(run.Exit, (int[])[ExitCode.Ok, ExitCode.Undecided]);
+        Assert.Contains(run.Exit, (int[])[ExitCode.Ok, ExitCode.Open]);
     }
 
     [Theory]
     [Trait("Length", "Long")]
     [InlineData("--change MEME.openInterestCap=900k", ExitCode.Ok)]
     [InlineData("--change MEME.openInterestCap=1.02M --depth MEME=100k", ExitCode.Ok)]
-    [InlineData("--change MEME.openInterestCap=1.02M", ExitCode.Undecided)]
+    [InlineData("--change MEME.openInterestCap=1.02M", ExitCode.Open)]
     [InlineData("--change MEME.openInterestCap=100M", ExitCode.LimitViolated)]
     [InlineData(
         "--change MEME.initialMargin=2% --change MEME.maintenanceMargin=1% --depth MEME=10k", ExitCode.LimitViolated)]
@@ -136,7 +136,7 @@ public sealed class ExchangeBookTests : IDisposable
 
         run.Expect(exitCode);
         var namesMissingInput = string.Join(' ', run.OutLines).Contains("the depth of MEME", StringComparison.Ordinal);
-        Assert.True(exitCode != ExitCode.Undecided || namesMissingInput, run.Out);
+        Assert.True(exitCode != ExitCode.Open || namesMissingInput, run.Out);
     }
 
     [Theory]

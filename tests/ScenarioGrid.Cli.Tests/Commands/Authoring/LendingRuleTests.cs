@@ -111,7 +111,7 @@ public sealed class LendingRuleTests : IDisposable
     /// <summary>The caps add loans of 5k and 100k USD. Only the first is negligible beside a limit of 240k.</summary>
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData(1005, ExitCode.Undecided)]
+    [InlineData(1005, ExitCode.Open)]
     [InlineData(1100, ExitCode.LimitViolated)]
     public async Task A_proposal_with_an_inherited_breach_faces_the_listed_assumptions(int cap, int exitCode)
     {
@@ -200,7 +200,7 @@ public sealed class LendingRuleTests : IDisposable
     {
         (await InitAsync("restaked-cap", $"{RestakedCap} --accept rsETH=1.3B")).Expect(ExitCode.Ok);
 
-        (await RunAsync("--set", "missing=[the oracle of RSETH]", "--id", "post")).Expect(ExitCode.Undecided);
+        (await RunAsync("--set", "missing=[the oracle of RSETH]", "--id", "post")).Expect(ExitCode.Open);
 
         var summary = await File.ReadAllTextAsync(Path.Combine(_folder["runs"], "post", "summary.md"));
         var post = summary.Split("<details>");

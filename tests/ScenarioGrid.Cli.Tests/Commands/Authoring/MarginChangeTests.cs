@@ -31,7 +31,7 @@ public sealed class MarginChangeTests : IDisposable
 
     [Fact]
     public async Task A_lower_margin_that_no_trader_uses_is_not_tested() =>
-        (await RunAsync(NarrowRange, "--set", "exchange.tradersAdapt=false")).Expect(ExitCode.Undecided);
+        (await RunAsync(NarrowRange, "--set", "exchange.tradersAdapt=false")).Expect(ExitCode.Open);
 
     [Theory]
     [InlineData("exchange.priceRange=6 %")]

@@ -64,7 +64,7 @@ public class ModelCheckCommandTests
     [InlineData("rounding-18-decimals", "UP=1", ExitCode.Ok, "pass", "worth: holds in 0")]
     [InlineData("index-write", "", ExitCode.LimitViolated, "fail", "untouched: not proven in 0, index: BROKEN in 3")]
     [InlineData(
-        "vacuous", "", ExitCode.Undecided, "not-tested",
+        "vacuous", "", ExitCode.Open, "open",
         "served: not tested in 0, ask: not tested in 0, pay: not tested in 0")]
     public async Task A_case_has_the_same_result_in_both_formats(
         string name, string constant, int exit, string verdict, string rules)

@@ -49,7 +49,7 @@ public sealed class StarterHistoryTests : IDisposable
     /// <summary>An LTV of 0 does not repay the founder's loan, which a flash crash of 40 % can still reach.</summary>
     [SkippableTheory]
     [InlineData("aave-crv-short-2022-11/before", "380k USD", "CRV.borrowCap=9M USD", "USDC=100M", ExitCode.Ok)]
-    [InlineData("aave-crv-founder-2023-08", "370k USD", "CRV.ltv=0%", "CRV=100M", ExitCode.Undecided)]
+    [InlineData("aave-crv-founder-2023-08", "370k USD", "CRV.ltv=0%", "CRV=100M", ExitCode.Open)]
     public async Task A_large_CRV_borrower_fails_the_limit_unless_the_terms_stop_further_loans(
         string episode, string depth, string remedy, string accepted, int afterRemedy)
     {

@@ -222,7 +222,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
 
     [Theory]
     [InlineData(0.001, 0.002, "pass", ExitCode.Ok)]
-    [InlineData(0.001, 0.02, "undecided", ExitCode.Undecided)]
+    [InlineData(0.001, 0.02, "open", ExitCode.Open)]
     [InlineData(0.02, 0.03, "fail", ExitCode.LimitViolated)]
     public async Task Break_has_the_verdict_of_its_base_case(double low, double high, string status, int exit)
     {

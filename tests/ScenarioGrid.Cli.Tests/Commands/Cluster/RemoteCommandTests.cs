@@ -77,15 +77,15 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData(0, 0, RunStatus.Fail, ExitCode.LimitViolated)]
-    [InlineData(0, 2, RunStatus.Undecided, ExitCode.Undecided)]
-    [InlineData(3, 2, RunStatus.Pass, ExitCode.Ok)]
+    [InlineData(0, 0, StatusReason.Breach, ExitCode.LimitViolated)]
+    [InlineData(0, 2, StatusReason.Inconclusive, ExitCode.Open)]
+    [InlineData(3, 2, StatusReason.Checked, ExitCode.Ok)]
     public async Task Wait_and_watch_report_the_status_and_fetch_no_result(
-        long passing, long undecided, RunStatus status, int exit)
+        long passing, long open, StatusReason reason, int exit)
     {
         await using var cluster = await StartFinishedAsync();
         var small = cluster.Service["small-01"];
-        small.Status = small.Status with { Passing = passing, Undecided = undecided, AuditedStatus = status };
+        small.Status = small.Status with { Passing = passing, Open = open, AuditedReason = reason };
         foreach (var command in new[] { "wait", "watch" })
         {
             var ended = (await RunOnAsync(cluster, command, "small-01")).Expect(exit);

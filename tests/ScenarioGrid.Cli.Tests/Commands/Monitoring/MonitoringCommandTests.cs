@@ -67,7 +67,7 @@ public sealed class MonitoringCommandTests : IDisposable
         var added = ParseJson(await RunAsync("monitor", "add", CampaignFile, "--max-age", "2d", "-o", "json"));
 
         Assert.Equal("2.00:00:00", added.GetProperty("maxDataAge").GetString());
-        (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.Undecided);
+        (await RunAsync("monitor", "show", "watched")).Expect(ExitCode.Open);
         var paused = ParseJson(await RunAsync("monitor", "pause", "watched", "-o", "json"));
         Assert.Equal("paused", paused.GetProperty("state").GetString());
         var resumed = ParseJson(await RunAsync("monitor", "resume", "watched", "-o", "json"));

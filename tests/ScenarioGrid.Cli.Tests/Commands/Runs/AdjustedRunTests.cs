@@ -29,7 +29,7 @@ public class AdjustedRunTests
     public async Task Adjustments_accumulate_and_keep_a_resumed_run_from_passing()
     {
         const string Reason = "the \"seed\" is left out. It was: 7";
-        var conditional = ExitCode.FromStatus(RunStatus.Conditional);
+        var conditional = ExitCode.FromStatus(RunStatus.Open);
         using var folder = new TempFolder();
         await File.WriteAllTextAsync(folder["a.yaml"], CampaignAdjustments.Remove(Text, ["seed"], Reason));
 

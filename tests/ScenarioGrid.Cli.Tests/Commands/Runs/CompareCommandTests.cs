@@ -20,7 +20,7 @@ public class CompareCommandTests(SmallRun run)
     [InlineData("done:0", "done:8", "twap.lag.mean > +5 %", ExitCode.LimitViolated)]
     [InlineData("done:8", "done:0", "twap.lag.mean > +5 %", ExitCode.Ok)]
     [InlineData("done:8", "done:0", "twap.lag.mean < -1 %", ExitCode.LimitViolated)]
-    [InlineData("done:0", "done:8", "twap.lag.p95 > +5 %", ExitCode.Undecided)]
+    [InlineData("done:0", "done:8", "twap.lag.p95 > +5 %", ExitCode.Open)]
     [InlineData("done", "done", "twap.lag.p95 > +0 %", ExitCode.Ok)]
     [InlineData("done:0", "done:8", "pool.volume.mean > +0 USD", ExitCode.Ok)]
     public async Task A_fail_if_condition_determines_the_exit_code(string from, string to, string limit, int exit) =>

@@ -29,9 +29,9 @@ public sealed class ConditionalRunTests : IDisposable
         var local = await ConsoleRun.RunAsync(["run", .. options, "--id", "local"]);
         var remote = await ConsoleRun.RunAsync(["submit", .. options, "--id", "remote", "--cluster", cluster.Address]);
 
-        var report = JsonNode.Parse(local.Expect(ExitCode.Undecided).Out)!;
-        var remoteReport = JsonNode.Parse(remote.Expect(ExitCode.Undecided).Out)!;
-        Assert.Equal("conditional", (string?)report["status"]);
+        var report = JsonNode.Parse(local.Expect(ExitCode.Open).Out)!;
+        var remoteReport = JsonNode.Parse(remote.Expect(ExitCode.Open).Out)!;
+        Assert.Equal("open", (string?)report["status"]);
         Assert.Equal(report["assumptions"]!.ToJsonString(), remoteReport["assumptions"]!.ToJsonString());
         Assert.Equal(report["findings"]!.ToJsonString(), remoteReport["findings"]!.ToJsonString());
         var page = await File.ReadAllTextAsync(_folder["local/report.html"]);

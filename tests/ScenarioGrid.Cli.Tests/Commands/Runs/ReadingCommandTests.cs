@@ -123,7 +123,7 @@ public class ReadingCommandTests(SmallRun run)
     {
         var lines = await File.ReadAllLinesAsync(Path.Combine(run.Run, "cells.csv"));
         var rows = lines.Select(line => line.Split(',')).ToList();
-        var firstSetting = Array.IndexOf(rows[0], "runStatus") + 1;
+        var firstSetting = Array.IndexOf(rows[0], "runReason") + 1;
 
         Assert.Equal(
             (await Of("export", "done")).OutLines,

@@ -78,7 +78,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("status", "\"incomplete\"")]
+    [InlineData("reason", "\"error\"")]
     [InlineData("disputedCells", "2")]
     public async Task Export_notes_a_finished_run_that_is_incomplete_or_disputed(string key, string value)
     {

@@ -65,13 +65,13 @@ public class RunCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
         var file = Repository.Path("tests", "cases", "no-data.yaml");
-        var ended = (await ConsoleRun.RunAsync("run", file, "--runs", folder.Path)).Expect(ExitCode.Undecided);
+        var ended = (await ConsoleRun.RunAsync("run", file, "--runs", folder.Path)).Expect(ExitCode.Open);
         Assert.Equal(3, ended.OutLines.Count(l => l.Contains(" not observed ?", StringComparison.Ordinal)));
         var details = await ConsoleRun.RunAsync("show", "nodata-01", "--runs", folder.Path, "--details");
         Assert.Contains(details.OutLines, l => l.StartsWith("book.volume ", StringComparison.Ordinal)
             && l.Contains(" $0 ", StringComparison.Ordinal));
         var listed = (await ConsoleRun.RunAsync("list", "--runs", folder.Path)).Expect(ExitCode.Ok);
-        Assert.Contains("? Undecided", listed.Out, StringComparison.Ordinal);
+        Assert.Contains("? Open (too close to call)", listed.Out, StringComparison.Ordinal);
         var report = await File.ReadAllTextAsync(Path.Combine(folder.Path, "nodata-01", "report.html"));
         Assert.Contains("No path shows", report, StringComparison.Ordinal);
         (await ConsoleRun.RunAsync("verify", Path.Combine(folder.Path, "nodata-01"))).Expect(ExitCode.Ok);

@@ -29,9 +29,9 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     [InlineData("fail", 99, "✗ Today fails", "current-fails", "verdict.yaml", "seed=7")]
     [InlineData("pass", 0, "✓ Today passes", null, "verdict.yaml", "current={b.liquidity: 20M USD}")]
     [InlineData("no-limits", 0, "○ No limits", null, "verdict.yaml", "limits=[]")]
-    [InlineData("undecided", 98, "? Undecided", "limit-undecided", "no-data.yaml", "seed=7")]
-    [InlineData("undecided", 98, "? Undecided", "time-step-changes-verdict", "long-tick.yaml", "seed=7")]
-    [InlineData("not-tested", 98, "? Not tested", "attack-not-tested", "attack-too-late.yaml", "seed=7")]
+    [InlineData("open", 98, "? Open (too close to call)", "limit-undecided", "no-data.yaml", "seed=7")]
+    [InlineData("open", 98, "? Open (time step)", "time-step-changes-verdict", "long-tick.yaml", "seed=7")]
+    [InlineData("open", 98, "? Open (attack not tested)", "attack-not-tested", "attack-too-late.yaml", "seed=7")]
     public async Task A_completed_run_has_one_verdict_locally_and_on_a_cluster(
         string status, int exitCode, string label, string? finding, string file, string setting)
     {
@@ -78,8 +78,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("not-tested", "paths=64")]
-    [InlineData("undecided", "paths=8")]
+    [InlineData("open", "paths=64")]
+    [InlineData("open", "paths=8")]
     public async Task A_reverse_stress_test_does_not_pass_a_base_case_that_run_would_not_pass(
         string status, string setting)
     {
@@ -89,7 +89,7 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
             "reverse-stress", file, "--set", setting, "--set", "uncertainties={pump.budget: [6M USD]}", "--runs", Runs,
             "-o", "json");
 
-        Assert.Equal(status, GetStatus(Parse(ended.Expect(ExitCode.Undecided).Out)));
+        Assert.Equal(status, GetStatus(Parse(ended.Expect(ExitCode.Open).Out)));
     }
 
     [Fact]
@@ -177,8 +177,8 @@ public sealed class VerdictTests(SmallRun small) : IDisposable
     }
 
     [Theory]
-    [InlineData(99, RunStatus.Fail, RunStatus.Undecided)]
-    [InlineData(98, RunStatus.NotTested, RunStatus.Pass)]
+    [InlineData(99, RunStatus.Fail, RunStatus.Open)]
+    [InlineData(98, RunStatus.Open, RunStatus.Pass)]
     [InlineData(1, RunStatus.Disputed, RunStatus.Fail)]
     [InlineData(0, RunStatus.NoLimits, RunStatus.Pass)]
     public void The_exit_code_of_several_runs_does_not_depend_on_their_order(int code, RunStatus a, RunStatus b)

@@ -60,7 +60,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     [InlineData("WETH.supplyCap: 9000, USDC.liquidationBonus: 1 %", Tight, RunStatus.Fail)]
     [InlineData("WETH.supplyCap: 6250, WETH.ltv: 82 %", Tight, RunStatus.Fail)]
     [InlineData("WETH.ltv: 70 %, WETH.liquidationThreshold: 75 %", Tight, RunStatus.Fail)]
-    [InlineData("WETH.supplyCap: 7950", Loose, RunStatus.NotTested)]
+    [InlineData("WETH.supplyCap: 7950", Loose, RunStatus.Open)]
     public async Task A_proposal_must_meet_the_limits_or_lower_the_risk(string changes, string limit, RunStatus status)
     {
         var (data, _) = await RunAsync(Create(Linea, limit, Propose(changes)));
@@ -81,7 +81,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     {
         var (data, _) = await RunAsync(Create(Linea, limit, [Propose(changes), .. overrides]));
 
-        Assert.Equal(RunStatus.NotTested, data.Assessment.Status);
+        Assert.Equal(RunStatus.Open, data.Assessment.Status);
         var finding = Assert.Single(data.Assessment.Findings, f => f.Code == FindingCode.ChangeNotTested);
         Assert.Equal(($"lending.assets.{changes.Split(':')[0]}", reason), (finding.Subject, finding.Parent));
     }
@@ -99,7 +99,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     [Theory]
     [InlineData("feed.heartbeat: 2h", RunStatus.Fail)]
     [InlineData("feed.heartbeat: 8h", RunStatus.Fail)]
-    [InlineData("feed.deviation: 45 %", RunStatus.NotTested)]
+    [InlineData("feed.deviation: 45 %", RunStatus.Open)]
     public async Task A_change_without_a_declared_direction_must_meet_the_limits(string change, RunStatus status)
     {
         var (data, _) = await RunAsync(TestCampaigns.Parse($$"""

@@ -3,6 +3,8 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Reference;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Tests.Bands;
 using ScenarioGrid.Tests.Engine.Loading;
@@ -17,12 +19,12 @@ public class RunAssessorTests
     [InlineData("pf", null, RunStatus.Pass)]
     [InlineData("pf", 0, RunStatus.Pass)]
     [InlineData("pf", 1, RunStatus.Fail)]
-    [InlineData("pu", 1, RunStatus.Undecided)]
-    [InlineData("fu", null, RunStatus.Undecided)]
+    [InlineData("pu", 1, RunStatus.Open)]
+    [InlineData("fu", null, RunStatus.Open)]
     [InlineData("ff", null, RunStatus.Fail)]
-    [InlineData("if", null, RunStatus.NotTested)]
+    [InlineData("if", null, RunStatus.Open)]
     [InlineData("ip", null, RunStatus.Pass)]
-    [InlineData("ip", 0, RunStatus.NotTested)]
+    [InlineData("ip", 0, RunStatus.Open)]
     [InlineData("pe", 0, RunStatus.Incomplete)]
     [InlineData("pm", 0, RunStatus.Incomplete)]
     public void The_status_follows_from_the_cells_in_any_order(string cells, int? current, RunStatus expected)
@@ -60,7 +62,7 @@ public class RunAssessorTests
     }
 
     [Theory]
-    [InlineData("", RunStatus.NotTested)]
+    [InlineData("", RunStatus.Open)]
     [InlineData(", budget: 10B USD", RunStatus.Pass)]
     public void A_profitable_attack_that_only_its_default_budget_prevents_is_not_tested(string budget, RunStatus status)
     {
@@ -98,13 +100,22 @@ public class RunAssessorTests
     }
 
     [Fact]
-    public void Every_status_and_finding_code_is_documented()
+    public void Every_status_and_reason_is_documented()
     {
         var page = File.ReadAllText(Path.Combine(Corpus.Root, "docs", "reference", "verdicts.md"));
-        var codes = Enum.GetNames<FindingCode>().Concat(Enum.GetNames<RunStatus>())
+        var codes = Enum.GetNames<StatusReason>().Concat(Enum.GetNames<RunStatus>())
             .Select(JsonNamingPolicy.KebabCaseLower.ConvertName);
 
         Assert.All(codes, code => Assert.Contains($"`{code}`", page, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Every_finding_has_a_meaning_in_the_catalogue()
+    {
+        var page = MarkdownPages.RenderAll(BuiltInComponents.Catalog)["findings.md"];
+        var codes = Enum.GetNames<FindingCode>().Select(JsonNamingPolicy.KebabCaseLower.ConvertName);
+
+        Assert.All(codes, code => Assert.Matches($@"\n\| {code} \| \w", page));
     }
 
     private static EvaluatedCell Evaluate(string cells, CellResult result)

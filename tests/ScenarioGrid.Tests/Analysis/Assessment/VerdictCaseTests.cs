@@ -8,23 +8,23 @@ namespace ScenarioGrid.Tests.Analysis.Assessment;
 public class VerdictCaseTests
 {
     [Theory]
-    [InlineData("base-case-only", RunStatus.Fail)]
-    [InlineData("control-clear-failure", RunStatus.Fail)]
-    [InlineData("control-safe-lender", RunStatus.Pass)]
-    [InlineData("control-safe-mean", RunStatus.Pass)]
-    [InlineData("draft", RunStatus.Conditional)]
-    [InlineData("harmless-uncertainty", RunStatus.Fail)]
-    [InlineData("horizon-ends-during-crash", RunStatus.NotTested)]
-    [InlineData("listed-assumption-fails", RunStatus.Conditional)]
-    [InlineData("maximum-of-eight-paths", RunStatus.Undecided)]
-    [InlineData("mean-of-unseen-theft", RunStatus.Undecided)]
-    [InlineData("shortfall-of-few-losses", RunStatus.Undecided)]
-    [InlineData("two-assumptions-together", RunStatus.Conditional)]
-    public async Task A_campaign_passes_only_if_it_is_safe(string name, RunStatus expected)
+    [InlineData("base-case-only", StatusReason.Breach)]
+    [InlineData("control-clear-failure", StatusReason.Breach)]
+    [InlineData("control-safe-lender", StatusReason.Checked)]
+    [InlineData("control-safe-mean", StatusReason.Checked)]
+    [InlineData("draft", StatusReason.Draft)]
+    [InlineData("harmless-uncertainty", StatusReason.Breach)]
+    [InlineData("horizon-ends-during-crash", StatusReason.HiddenLoss)]
+    [InlineData("listed-assumption-fails", StatusReason.Condition)]
+    [InlineData("maximum-of-eight-paths", StatusReason.Inconclusive)]
+    [InlineData("mean-of-unseen-theft", StatusReason.Inconclusive)]
+    [InlineData("shortfall-of-few-losses", StatusReason.Inconclusive)]
+    [InlineData("two-assumptions-together", StatusReason.Condition)]
+    public async Task A_campaign_passes_only_if_it_is_safe(string name, StatusReason expected)
     {
         var result = await CampaignRunner.RunAsync(TestCampaigns.Parse(TestCampaigns.ReadCase($"verdict/{name}")));
 
-        Assert.Equal(expected, result.Assessment.Status);
+        Assert.Equal(expected, result.Assessment.Reason);
     }
 
     [Theory]
@@ -37,6 +37,6 @@ public class VerdictCaseTests
         var text = TestCampaigns.ReadCase("verdict/listed-assumption-fails");
         var campaign = TestCampaigns.Parse(text.Replace(line, replacement, StringComparison.Ordinal));
 
-        Assert.Equal(RunStatus.Conditional, (await CampaignRunner.RunAsync(campaign)).Assessment.Status);
+        Assert.Equal(StatusReason.Condition, (await CampaignRunner.RunAsync(campaign)).Assessment.Reason);
     }
 }

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -44,7 +45,7 @@ public class AssumptionStepTests
         runner ?? new LocalCaseRunner(campaign, new ParallelOptions()),
         CancellationToken.None);
 
-    private static RunStatus GetStatus(DecisionState state) => AssumedChecks.Assess(state).Status;
+    private static StatusReason GetReason(DecisionState state) => AssumedChecks.Assess(state).Reason;
 
     [Fact]
     public void A_pass_that_rests_on_a_default_is_conditional_and_names_the_break_even_value()
@@ -52,28 +53,28 @@ public class AssumptionStepTests
         var state = Check(CreateCampaign(DepthAbove(0.8)));
 
         var condition = Assert.Single(state.Evidence.AssumptionChecks).Condition!;
-        Assert.Equal(RunStatus.Conditional, GetStatus(state));
+        Assert.Equal(StatusReason.Condition, GetReason(state));
         Assert.Equal(["other", "pool"], condition.Input.Owners);
         Assert.Equal(80e6, condition.BreakEven!.Value, 4e6);
     }
 
     [Theory]
-    [InlineData(0.25, "", RunStatus.Pass)]
-    [InlineData(0.25, "draft: true", RunStatus.Conditional)]
-    [InlineData(1.5, "draft: true", RunStatus.Fail)]
-    [InlineData(0.8, "assumptions: {pool.liquidity: [90M USD]}", RunStatus.Pass)]
-    [InlineData(0.8, "assumptions: {pool.liquidity: [79M USD, 1B USD]}", RunStatus.Conditional)]
-    [InlineData(0.8, "uncertainties: {pool.liquidity: [99M USD]}", RunStatus.Conditional)]
+    [InlineData(0.25, "", StatusReason.Checked)]
+    [InlineData(0.25, "draft: true", StatusReason.Draft)]
+    [InlineData(1.5, "draft: true", StatusReason.Breach)]
+    [InlineData(0.8, "assumptions: {pool.liquidity: [90M USD]}", StatusReason.Checked)]
+    [InlineData(0.8, "assumptions: {pool.liquidity: [79M USD, 1B USD]}", StatusReason.Condition)]
+    [InlineData(0.8, "uncertainties: {pool.liquidity: [99M USD]}", StatusReason.Condition)]
     [InlineData(0.4, "uncertainties: {pool.liquidity: [99M USD]}\nassumptions: {pool.liquidity: [30M USD]}",
-        RunStatus.Conditional)]
-    public void The_status_follows_from_the_ranges_in_the_file(double limit, string more, RunStatus expected) =>
-        Assert.Equal(expected, GetStatus(Check(CreateCampaign(DepthAbove(limit), more: more))));
+        StatusReason.Condition)]
+    public void The_status_follows_from_the_ranges_in_the_file(double limit, string more, StatusReason expected) =>
+        Assert.Equal(expected, GetReason(Check(CreateCampaign(DepthAbove(limit), more: more))));
 
     [Fact]
     public void A_value_in_the_file_is_taken_as_known()
     {
         const string Pool = "    known: {kind: constant-product-venue, market: eth, liquidity: 100M USD}";
-        Assert.Equal(RunStatus.Pass, GetStatus(Check(CreateCampaign(DepthAbove(0.8, "known"), more: Pool))));
+        Assert.Equal(StatusReason.Checked, GetReason(Check(CreateCampaign(DepthAbove(0.8, "known"), more: Pool))));
     }
 
     [Fact]
@@ -106,10 +107,10 @@ public class AssumptionStepTests
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData(50, RunStatus.Fail, 400e6)]
-    [InlineData(100, RunStatus.Conditional, 100e6)]
+    [InlineData(50, StatusReason.Breach, 400e6)]
+    [InlineData(100, StatusReason.Condition, 100e6)]
     public void A_passing_configuration_is_preferred_but_never_forces_a_change(
-        int current, RunStatus status, double recommended)
+        int current, StatusReason status, double recommended)
     {
         var text = CreateCampaign(DepthAbove(0.8), more: Flight + $$"""
             assumptions: {flight.fraction: [60 %]}
@@ -120,7 +121,7 @@ public class AssumptionStepTests
         var state = Check(TestCampaigns.Parse(text.Replace("maximise", "minimise", StringComparison.Ordinal)));
 
         var recommendation = state.Frontier.Recommendation!;
-        Assert.Equal((status, recommended), (GetStatus(state), recommendation.Cell.Settings[0]));
+        Assert.Equal((status, recommended), (GetReason(state), recommendation.Cell.Settings[0]));
         var offered = recommendation.Options.Select(option => option.Cell).Append(recommendation.Cell);
         Assert.Equal(400e6, offered.Single(cell => cell.HoldsAcrossRanges).Settings[0]);
     }
@@ -158,7 +159,7 @@ public class AssumptionStepTests
 
         var state = Check(campaign, new FailingRunner(campaign, key, error));
 
-        Assert.Equal((RunStatus.Conditional, error), (GetStatus(state), state.Evidence.AssumptionChecks[0].Error));
+        Assert.Equal((StatusReason.Condition, error), (GetReason(state), state.Evidence.AssumptionChecks[0].Error));
     }
 
     [Fact]

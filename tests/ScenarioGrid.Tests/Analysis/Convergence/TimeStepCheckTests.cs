@@ -16,8 +16,8 @@ namespace ScenarioGrid.Tests.Analysis.Convergence;
 public class TimeStepCheckTests
 {
     [Theory]
-    [InlineData("eth.drawdown.mean < 3.5 %", RunStatus.Undecided)]
-    [InlineData("eth.drawdown.mean > 3.5 %", RunStatus.Undecided)]
+    [InlineData("eth.drawdown.mean < 3.5 %", RunStatus.Open)]
+    [InlineData("eth.drawdown.mean > 3.5 %", RunStatus.Open)]
     [InlineData("eth.drawdown.mean < 50 %", RunStatus.Pass)]
     [InlineData("eth.drawdown.mean < 3.5 %, eth.price.mean < 1 USD", RunStatus.Fail)]
     public async Task A_changed_verdict_makes_a_run_undecided_unless_it_fails_on_both_grids(
@@ -32,7 +32,7 @@ public class TimeStepCheckTests
     }
 
     [Theory]
-    [InlineData("100 %/yr", RunStatus.Undecided)]
+    [InlineData("100 %/yr", RunStatus.Open)]
     [InlineData("20 %/yr", RunStatus.Pass)]
     public async Task The_tightest_circumstance_is_checked(string volatility, RunStatus status)
     {
@@ -69,7 +69,7 @@ public class TimeStepCheckTests
             """);
 
         Assert.Equal([0, 0], assessment.TimeStep!.Cases.Select(result => result.Cell));
-        Assert.Equal((RunStatus.Undecided, RunStatus.Undecided), (assessment.Status, assessment.Current));
+        Assert.Equal((RunStatus.Open, RunStatus.Open), (assessment.Status, assessment.Current));
         Assert.All(assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepChangesVerdict),
             finding => Assert.Contains("200", finding.Parent, StringComparison.Ordinal));
     }
@@ -116,7 +116,7 @@ public class TimeStepCheckTests
 
         var assessment = AssumedChecks.Assess(rig.Swept.With(DecisionProcess.CheckTimeStep(rig.Swept, rig)));
 
-        Assert.Equal((RunStatus.Pass, RunStatus.Undecided), (passed.Status, assessment.Status));
+        Assert.Equal((RunStatus.Pass, RunStatus.Open), (passed.Status, assessment.Status));
         Assert.Equal(FindingCode.TimeStepNotChecked, assessment.Findings[0].Code);
     }
 

@@ -92,7 +92,7 @@ public sealed class ShortlistTests
 
     /// <summary>A fall of 49.5 % or 50 % takes a price of 2,000 below 1,015. None takes it below 900.</summary>
     [Theory]
-    [InlineData("1015 USD", RunStatus.Conditional, 2)]
+    [InlineData("1015 USD", RunStatus.Open, 2)]
     [InlineData("900 USD", RunStatus.Pass, 0)]
     public void The_harshest_circumstances_stay_on_the_shortlist(string floor, RunStatus status, int failing)
     {

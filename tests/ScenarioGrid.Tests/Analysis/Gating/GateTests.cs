@@ -22,28 +22,28 @@ public sealed class GateTests
     public void A_cell_passes_only_with_every_check_in_every_case()
     {
         Assert.Equal(4 * Enum.GetValues<PassCheck>().Length, Sound.Checks.Count);
-        Assert.Equal(RunStatus.Pass, GetStatus(Sound));
+        Assert.Equal(StatusReason.Checked, GetReason(Sound));
         Assert.All(Sound.Checks, row =>
-            Assert.Equal(RunStatus.NotTested, GetStatus(Sound with { Checks = [.. Sound.Checks.Except([row])] })));
+            Assert.Equal(StatusReason.NotChecked, GetReason(Sound with { Checks = [.. Sound.Checks.Except([row])] })));
     }
 
     [Theory]
-    [InlineData(CaseOutcome.NotChecked, RunStatus.NotTested)]
-    [InlineData(CaseOutcome.Covered, RunStatus.NotTested)]
-    [InlineData(CaseOutcome.NotTested, RunStatus.NotTested)]
-    [InlineData(CaseOutcome.Conditional, RunStatus.Conditional)]
-    [InlineData(CaseOutcome.Undecided, RunStatus.Undecided)]
-    public void Any_open_row_decides_the_status(CaseOutcome outcome, RunStatus expected) =>
-        Assert.All(Sound.Checks, row => Assert.Equal(expected, GetStatus(Replace(row with { Outcome = outcome }))));
+    [InlineData(CaseOutcome.NotChecked, StatusReason.NotChecked)]
+    [InlineData(CaseOutcome.Covered, StatusReason.NotChecked)]
+    [InlineData(CaseOutcome.NotTested, StatusReason.HiddenLoss)]
+    [InlineData(CaseOutcome.Conditional, StatusReason.Condition)]
+    [InlineData(CaseOutcome.Undecided, StatusReason.TimeStep)]
+    public void Any_open_row_decides_the_status(CaseOutcome outcome, StatusReason expected) =>
+        Assert.All(Sound.Checks, row => Assert.Equal(expected, GetReason(Replace(row with { Outcome = outcome }))));
 
     [Fact]
     public void A_case_is_covered_only_by_one_that_was_checked()
     {
         static CaseCheck Cover(CaseId id, CaseId by) => new(id, PassCheck.Peak, CaseOutcome.Covered) { CoveredBy = by };
 
-        Assert.Equal(RunStatus.Pass, GetStatus(Replace(Cover(Deep, Thin))));
-        Assert.Equal(RunStatus.NotTested, GetStatus(Replace(Cover(Deep, Thin), Cover(Thin, Deep))));
-        Assert.Equal(RunStatus.NotTested, GetStatus(Replace(Cover(Deep, new CaseId("unknown")))));
+        Assert.Equal(StatusReason.Checked, GetReason(Replace(Cover(Deep, Thin))));
+        Assert.Equal(StatusReason.NotChecked, GetReason(Replace(Cover(Deep, Thin), Cover(Thin, Deep))));
+        Assert.Equal(StatusReason.NotChecked, GetReason(Replace(Cover(Deep, new CaseId("unknown")))));
     }
 
     [Fact]
@@ -52,19 +52,19 @@ public sealed class GateTests
         var run = new RunFacts(Sound, HasLimits: true, HasErrors: false) { JudgesProposal = true };
         var withoutChecks = Sound with { Index = 1, Checks = [] };
 
-        Assert.Equal(RunStatus.Pass, Gate.GetStatus(run));
-        Assert.Equal(RunStatus.NotTested, Gate.GetStatus(run with { Judged = Sound with { Change = null } }));
-        Assert.Equal(RunStatus.NotTested, Gate.GetStatus(run with { Recommended = withoutChecks }));
+        Assert.Equal(StatusReason.Checked, Gate.GetReason(run));
+        Assert.Equal(StatusReason.NotChecked, Gate.GetReason(run with { Judged = Sound with { Change = null } }));
+        Assert.Equal(StatusReason.NotChecked, Gate.GetReason(run with { Recommended = withoutChecks }));
     }
 
     [Theory]
-    [InlineData(PassCheck.Horizon, CaseOutcome.Holds, CellReason.Checked)]
-    [InlineData(PassCheck.Horizon, CaseOutcome.NotChecked, CellReason.NotChecked)]
-    [InlineData(PassCheck.Horizon, CaseOutcome.NotTested, CellReason.HiddenLoss)]
-    [InlineData(PassCheck.Peak, CaseOutcome.Conditional, CellReason.Condition)]
-    [InlineData(PassCheck.Confirmation, CaseOutcome.Undecided, CellReason.NotConfirmed)]
-    [InlineData(PassCheck.TimeStep, CaseOutcome.Undecided, CellReason.TimeStep)]
-    public void The_open_check_gives_the_reason(PassCheck check, CaseOutcome outcome, CellReason expected)
+    [InlineData(PassCheck.Horizon, CaseOutcome.Holds, StatusReason.Checked)]
+    [InlineData(PassCheck.Horizon, CaseOutcome.NotChecked, StatusReason.NotChecked)]
+    [InlineData(PassCheck.Horizon, CaseOutcome.NotTested, StatusReason.HiddenLoss)]
+    [InlineData(PassCheck.Peak, CaseOutcome.Conditional, StatusReason.Condition)]
+    [InlineData(PassCheck.Confirmation, CaseOutcome.Undecided, StatusReason.NotConfirmed)]
+    [InlineData(PassCheck.TimeStep, CaseOutcome.Undecided, StatusReason.TimeStep)]
+    public void The_open_check_gives_the_reason(PassCheck check, CaseOutcome outcome, StatusReason expected)
     {
         var cell = Replace(new CaseCheck(Thin, check, outcome));
         cell = cell with { Objections = [.. Gate.Review(cell).Objections] };
@@ -75,15 +75,15 @@ public sealed class GateTests
     [Fact]
     public void The_reason_names_the_kind_of_case_that_prevents_a_pass()
     {
-        static CellReason Judge(EvaluatedCell cell) => Gate.Judge(cell, isProposal: false).Reason;
+        static StatusReason Judge(EvaluatedCell cell) => Gate.Judge(cell, isProposal: false).Reason;
         LimitVerdict[] breached = [Met[0] with { Verdict = Verdict.Fail }];
         var attack = Sound.AttackCases[0] with { StressCase = null, Verdict = Verdict.Fail };
 
-        Assert.Equal(CellReason.Breach, Judge(Sound with { Limits = breached }));
-        Assert.Equal(CellReason.Attack, Judge(Sound with { AttackCases = [attack] }));
-        Assert.Equal(CellReason.StressCase, Judge(Sound with { StressCases = [new("thin", [], breached, false)] }));
-        Assert.Equal(CellReason.Inconclusive, Judge(Sound with { IsStopped = true }));
-        Assert.Equal(CellReason.AttackBlocked, Judge(Sound with { InfeasibleAttacks = ["push"], Checks = [] }));
+        Assert.Equal(StatusReason.Breach, Judge(Sound with { Limits = breached }));
+        Assert.Equal(StatusReason.Attack, Judge(Sound with { AttackCases = [attack] }));
+        Assert.Equal(StatusReason.StressCase, Judge(Sound with { StressCases = [new("thin", [], breached, false)] }));
+        Assert.Equal(StatusReason.Inconclusive, Judge(Sound with { IsStopped = true }));
+        Assert.Equal(StatusReason.AttackBlocked, Judge(Sound with { InfeasibleAttacks = ["push"], Checks = [] }));
     }
 
     [Fact]
@@ -93,21 +93,22 @@ public sealed class GateTests
         var safer = breaching with { Change = new ChangeCheck(0, []) { LowersRisk = true } };
         var inheriting = breaching with { WithoutInherited = Sound };
 
-        Assert.Equal(new CellVerdict(CellReason.LowersRisk, CellReason.Breach), Gate.Judge(safer, isProposal: true));
-        Assert.Equal(CellReason.InheritedBreach, Gate.Judge(inheriting, isProposal: true).Reason);
+        Assert.Equal(
+            new CellVerdict(StatusReason.LowersRisk, StatusReason.Breach), Gate.Judge(safer, isProposal: true));
+        Assert.Equal(StatusReason.InheritedBreach, Gate.Judge(inheriting, isProposal: true).Reason);
         Assert.Equal(RunStatus.Fail, Gate.Judge(safer, isProposal: false).Status);
         Assert.Equal(RunStatus.Fail, Gate.Judge(inheriting, isProposal: false).Status);
     }
 
     [Theory]
-    [InlineData(true, true, false, CellReason.Draft)]
-    [InlineData(false, false, false, CellReason.Unfinished)]
-    [InlineData(false, true, true, CellReason.Disputed)]
+    [InlineData(true, true, false, StatusReason.Draft)]
+    [InlineData(false, false, false, StatusReason.Unfinished)]
+    [InlineData(false, true, true, StatusReason.Disputed)]
     public void Nothing_passes_in_a_draft_or_a_provisional_run(
-        bool isDraft, bool isFinished, bool isDisputed, CellReason expected)
+        bool isDraft, bool isFinished, bool isDisputed, StatusReason expected)
     {
         var run = new RunScope(HasLimits: true, isDraft, isFinished, isDisputed);
-        var passes = Enum.GetValues<CellReason>().Where(reason => reason.GetStatus() == RunStatus.Pass);
+        var passes = Enum.GetValues<StatusReason>().Where(reason => reason.GetStatus() == RunStatus.Pass);
 
         Assert.All(passes, reason => Assert.Equal(new(expected, expected), Gate.Restrict(new(reason, reason), run)));
     }
@@ -148,6 +149,6 @@ public sealed class GateTests
     private static EvaluatedCell Replace(params CaseCheck[] rows) =>
         Sound with { Checks = [.. rows.Concat(Sound.Checks).DistinctBy(row => (row.Case, row.Check))] };
 
-    private static RunStatus GetStatus(EvaluatedCell cell) =>
-        Gate.GetStatus(new RunFacts(cell, HasLimits: true, HasErrors: false));
+    private static StatusReason GetReason(EvaluatedCell cell) =>
+        Gate.GetReason(new RunFacts(cell, HasLimits: true, HasErrors: false));
 }

@@ -24,31 +24,32 @@ public sealed class AttackRouteGateTests
     private const string Backed = "bridge.backing.p50 > 50 %";
 
     [Theory]
-    [InlineData(SoundOwner, Signers, Contained, RunStatus.Pass)]
-    [InlineData(WeakOwner, "", Contained, RunStatus.Conditional)]
-    [InlineData(WeakOwner, "", "bridge.quorumLoss < 100M USD", RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers, Contained, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers, Stolen, RunStatus.Pass)]
-    [InlineData(WeakOwner, Signers, Contained + ", " + Annual, RunStatus.Pass)]
-    [InlineData(WeakOwner, Signers, Contained + ", bridge.annualLoss > 1 USD", RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers, Contained + ", other.annualLoss < 1B USD", RunStatus.Conditional)]
-    [InlineData(SoundOwner, "", Backed, RunStatus.Pass)]
-    [InlineData(WeakOwner, "", Backed, RunStatus.Conditional)]
-    [InlineData(SoundOwner, Signers, Indirect, RunStatus.Pass)]
-    [InlineData(WeakOwner, Signers, Indirect, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Contained, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Contained, RunStatus.Conditional)]
-    [InlineData(WeakOwner, Owner + ", organisations: 2}", Indirect, RunStatus.Pass)]
-    public void A_frequent_and_large_route_must_be_staged_or_limited(
-        string owner, string stress, string limits, RunStatus expected)
+    [InlineData(SoundOwner, Signers, Contained, true)]
+    [InlineData(SoundOwner, Signers, Contained + ", " + Annual, false)]
+    [InlineData(WeakOwner, "", Contained, true)]
+    [InlineData(WeakOwner, "", "bridge.quorumLoss < 100M USD", true)]
+    [InlineData(WeakOwner, "", "bridge.stolen.prob < 90 %", true)]
+    [InlineData(WeakOwner, Signers, Stolen, false)]
+    [InlineData(WeakOwner, Signers, Contained + ", " + Annual, false)]
+    [InlineData(WeakOwner, Signers, Contained + ", bridge.annualLoss > 1 USD", true)]
+    [InlineData(WeakOwner, Signers, Contained + ", other.annualLoss < 1B USD", true)]
+    [InlineData(SoundOwner, "", Backed, true)]
+    [InlineData(SoundOwner, "", Backed + ", " + Annual, false)]
+    [InlineData(SoundOwner, "", Indirect, false)]
+    [InlineData(WeakOwner, Signers, Indirect, true)]
+    [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Contained, true)]
+    [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Contained, true)]
+    public void A_route_beyond_the_limit_on_its_loss_needs_a_limit_on_the_annual_loss(
+        string owner, string stress, string limits, bool isOpen)
     {
         var state = new StepRig(Create(owner, stress, limits)).Apply(PassCheckStep.HiddenLosses);
 
         var assessment = AssumedChecks.Assess(state);
 
-        Assert.Equal(expected, assessment.Status);
-        var reason = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.RouteNotStaged);
-        Assert.Equal(expected == RunStatus.Pass ? null : "bridge.upgrade", reason?.Subject);
+        Assert.Equal(isOpen ? StatusReason.LimitMissing : StatusReason.Checked, assessment.Reason);
+        var reason = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.RouteNotLimited);
+        Assert.Equal(isOpen ? "bridge.upgrade" : null, reason?.Subject);
+        Assert.Equal(isOpen ? "bridge.annualLoss" : null, reason?.Missing?.Figure);
     }
 
     [Theory]

@@ -39,9 +39,9 @@ public sealed class HorizonCheckTests
     {
         var assessment = Assess(Apply(Create(book, stress, limits, feed)));
 
-        Assert.Equal(RunStatus.NotTested, assessment.Status);
+        Assert.Equal(StatusReason.HiddenLoss, assessment.Reason);
         var horizon = Assert.Single(assessment.Findings, f => f.Code == FindingCode.HorizonTooShort).Figures["horizon"];
-        Assert.Equal(RunStatus.Fail, Assess(Apply(Create(book, stress, limits, feed, (int)horizon))).Status);
+        Assert.Equal(StatusReason.Breach, Assess(Apply(Create(book, stress, limits, feed, (int)horizon))).Reason);
     }
 
     [Theory]
@@ -52,7 +52,7 @@ public sealed class HorizonCheckTests
     [InlineData("{at: 50m, shock: chain-halt, chain: l1, for: 20m}", "limits: [l1.downtime.p75 < 30m]")]
     public void Harmless_shocks_and_risks_that_grow_with_time_leave_a_pass(string stress, string limits)
     {
-        Assert.Equal(RunStatus.Pass, Assess(Apply(Create(Cdp, stress, limits))).Status);
+        Assert.Equal(StatusReason.Checked, Assess(Apply(Create(Cdp, stress, limits))).Reason);
     }
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class HorizonCheckTests
         const string Rest = Limit + "uncertainties: {crash.severity: [1, 0.05]}";
         var state = Apply(Create(Cdp, Crash + "at: 55m, fall: 1h, severity: 0.1}", Rest));
 
-        Assert.Equal(RunStatus.NotTested, Assess(state).Status);
+        Assert.Equal(StatusReason.HiddenLoss, Assess(state).Reason);
     }
 
     [Fact]
@@ -73,17 +73,17 @@ public sealed class HorizonCheckTests
 
         Assert.Equal(CandidateSearch.MaxRejections + 1, state.Evidence.Checks.Count);
         Assert.Equal(RecommendedAction.None, state.Frontier.Recommendation!.Action);
-        Assert.Equal(RunStatus.NotTested, Assess(state).Status);
+        Assert.Equal(StatusReason.HiddenLoss, Assess(state).Reason);
     }
 
     [Theory]
-    [InlineData("bridge.stolen.p75 < 30M USD", "2d", RunStatus.NotTested)]
-    [InlineData("bridge.backing.p25 > 90 %", "2d", RunStatus.NotTested)]
-    [InlineData("bridge.stolen.p75 < 30M USD", "2h", RunStatus.Pass)]
-    [InlineData("bridge.downtime.p75 < 2d", "10m", RunStatus.NotTested)]
-    [InlineData("bridge.downtime.p75 < 9d", "10m", RunStatus.Pass)]
-    public void A_theft_is_continued_until_it_is_noticed(string limit, string detectionTime, RunStatus expected) =>
-        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, $"limits: [{limit}]"))).Status);
+    [InlineData("bridge.stolen.p75 < 30M USD", "2d", StatusReason.HiddenLoss)]
+    [InlineData("bridge.backing.p25 > 90 %", "2d", StatusReason.HiddenLoss)]
+    [InlineData("bridge.stolen.p75 < 30M USD", "2h", StatusReason.Checked)]
+    [InlineData("bridge.downtime.p75 < 2d", "10m", StatusReason.HiddenLoss)]
+    [InlineData("bridge.downtime.p75 < 9d, bridge.stolen.p75 < 30M USD", "10m", StatusReason.Checked)]
+    public void A_theft_is_continued_until_it_is_noticed(string limit, string detectionTime, StatusReason expected) =>
+        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, $"limits: [{limit}]"))).Reason);
 
     [Fact]
     public void A_theft_is_continued_for_the_longest_listed_detection_time()
@@ -98,31 +98,31 @@ public sealed class HorizonCheckTests
     }
 
     [Theory]
-    [InlineData("2h", RunStatus.Pass)]
-    [InlineData("2d", RunStatus.NotTested)]
-    public void A_continued_sum_counts_its_losses_but_not_its_running_costs(string detectionTime, RunStatus expected)
+    [InlineData("2h", StatusReason.Checked)]
+    [InlineData("2d", StatusReason.HiddenLoss)]
+    public void A_continued_sum_counts_its_losses_but_not_its_running_costs(string detectionTime, StatusReason expected)
     {
         const string Rest = "measures: {cost: bridge.stolen + 10000 * bridge.keyCost}\nlimits: [cost.p75 < 45M USD]";
-        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, Rest))).Status);
+        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, Rest))).Reason);
     }
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("89d", RunStatus.NotTested)]
-    [InlineData("91d", RunStatus.Pass)]
-    public void A_wait_of_any_length_is_simulated_to_its_end(string limit, RunStatus expected)
+    [InlineData("89d", StatusReason.HiddenLoss)]
+    [InlineData("91d", StatusReason.Checked)]
+    public void A_wait_of_any_length_is_simulated_to_its_end(string limit, StatusReason expected)
     {
         const string Halt = "{at: 10m, shock: chain-halt, chain: l1, for: 90d}";
-        Assert.Equal(expected, Assess(Apply(Create(Cdp, Halt, $"limits: [l1.downtime.p75 < {limit}]"))).Status);
+        Assert.Equal(expected, Assess(Apply(Create(Cdp, Halt, $"limits: [l1.downtime.p75 < {limit}]"))).Reason);
     }
 
     [Theory]
-    [InlineData("-50 %", RunStatus.Conditional)]
-    [InlineData("-3 %", RunStatus.Pass)]
-    public void Every_circumstance_of_a_sweep_is_continued(string size, RunStatus expected)
+    [InlineData("-50 %", StatusReason.Condition)]
+    [InlineData("-3 %", StatusReason.Checked)]
+    public void Every_circumstance_of_a_sweep_is_continued(string size, StatusReason expected)
     {
         var rest = Limit + $"sweep: {{crash.size: [-1 %, {size}]}}";
-        Assert.Equal(expected, Assess(Apply(Create(Cdp, SlowCrash, rest))).Status);
+        Assert.Equal(expected, Assess(Apply(Create(Cdp, SlowCrash, rest))).Reason);
     }
 
     [Fact]
@@ -170,7 +170,7 @@ public sealed class HorizonCheckTests
     public void A_check_that_cannot_be_simulated_withholds_the_pass()
     {
         var rig = new StepRig(Create(Cdp, "", Limit)) { Error = "numeric-fault" };
-        Assert.Equal(RunStatus.NotTested, Assess(rig.Apply(PassCheckStep.HiddenLosses)).Status);
+        Assert.Equal(StatusReason.HiddenLoss, Assess(rig.Apply(PassCheckStep.HiddenLosses)).Reason);
     }
 
     private static DecisionState Apply(Campaign campaign) => new StepRig(campaign).Apply(PassCheckStep.HiddenLosses);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.PassChecks;
@@ -34,18 +35,18 @@ public sealed class SlotLimitTests
         """;
 
     [Theory]
-    [InlineData("thin", "thin", RunStatus.NotTested), InlineData("rich", "thin", RunStatus.NotTested)]
-    [InlineData("rich", "rich", RunStatus.Pass), InlineData("thin", "rich", RunStatus.Pass)]
-    public void The_fund_of_the_chosen_lender_must_not_run_out(string declared, string chosen, RunStatus expected) =>
-        Assert.Equal(expected, GetStatus(CreateLenders(declared, chosen, "")));
+    [InlineData("thin", "thin", StatusReason.HiddenLoss), InlineData("rich", "thin", StatusReason.HiddenLoss)]
+    [InlineData("rich", "rich", StatusReason.Checked), InlineData("thin", "rich", StatusReason.Checked)]
+    public void The_fund_of_the_chosen_lender_must_not_run_out(string declared, string chosen, StatusReason expected) =>
+        Assert.Equal(expected, GetReasonOfFunds(CreateLenders(declared, chosen, "")));
 
     [Theory]
-    [InlineData("thin", RunStatus.Pass), InlineData("rich", RunStatus.NotTested)]
-    public void A_limit_on_the_remainder_covers_only_the_chosen_lender(string chosen, RunStatus expected)
+    [InlineData("thin", StatusReason.Checked), InlineData("rich", StatusReason.HiddenLoss)]
+    public void A_limit_on_the_remainder_covers_only_the_chosen_lender(string chosen, StatusReason expected)
     {
         const string Limits = "thin.insuranceDraw.p50 < 10B USD, pricer.exchange.badDebt.max < 10B USD";
 
-        Assert.Equal(expected, GetStatus(CreateLenders(declared: "thin", chosen, Limits)));
+        Assert.Equal(expected, GetReasonOfFunds(CreateLenders(declared: "thin", chosen, Limits)));
     }
 
     [Fact]
@@ -53,14 +54,16 @@ public sealed class SlotLimitTests
         Assert.Empty(UnusedAlternatives.Find(new ScenarioPlan(CreateLenders("thin", "thin, rich", "")), cell: 0));
 
     [Theory]
-    [InlineData("attacked", "attacked", RunStatus.Pass), InlineData("spare", "attacked", RunStatus.Pass)]
-    [InlineData("spare", "spare", RunStatus.Conditional), InlineData("attacked", "spare", RunStatus.Conditional)]
-    public void Only_the_chosen_bridge_is_shown_to_bear_a_theft(string declared, string chosen, RunStatus expected)
+    [InlineData("attacked", "attacked", null), InlineData("spare", "attacked", null)]
+    [InlineData("spare", "spare", "attacked.stolen"), InlineData("attacked", "spare", "attacked.stolen")]
+    public void A_limit_on_a_slot_covers_only_the_theft_from_the_chosen_bridge(
+        string declared, string chosen, string? unlimited)
     {
-        // The shock takes too few keys for a theft, so only a limit can show that one would be tolerated.
-        const string Shock = "shock: key-compromise, organisations: 1";
+        var campaign = CreateBridges(declared, chosen, "shock: key-compromise", "stolen.p50 < 1B USD");
 
-        Assert.Equal(expected, GetStatus(CreateBridges(declared, chosen, Shock, "stolen.p50 < 1B USD")));
+        var findings = AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses)).Findings;
+
+        Assert.Equal(unlimited, findings.SingleOrDefault(f => f.Code == FindingCode.LossNotLimited)?.Subject);
     }
 
     [Theory]
@@ -77,8 +80,8 @@ public sealed class SlotLimitTests
     }
 
     [Theory]
-    [InlineData("10k USD", RunStatus.NotTested), InlineData("10B USD", RunStatus.Pass)]
-    public void The_fund_of_a_substitute_of_another_kind_must_not_run_out(string fund, RunStatus expected)
+    [InlineData("10k USD", StatusReason.HiddenLoss), InlineData("10B USD", StatusReason.Checked)]
+    public void The_fund_of_a_substitute_of_another_kind_must_not_run_out(string fund, StatusReason expected)
     {
         var campaign = TestCampaigns.Parse($$"""
             {{Crash}}
@@ -91,16 +94,16 @@ public sealed class SlotLimitTests
             limits: [rich.insuranceDraw.p50 < 100B USD]
             """);
 
-        Assert.Equal(expected, GetStatus(campaign));
+        Assert.Equal(expected, GetReasonOfFunds(campaign));
     }
 
     [Theory]
-    [InlineData("custodian", "uncertainties: {}", RunStatus.Conditional)]
-    [InlineData("bridge", "uncertainties: {}\nsweep: {token.bridge: [custodian]}", RunStatus.Conditional)]
-    [InlineData("bridge", "uncertainties: {bridge: [custodian]}", RunStatus.Conditional)]
-    [InlineData("custodian", "uncertainties: {}\nsweep: {token.bridge: [bridge]}", RunStatus.Pass)]
+    [InlineData("custodian", "uncertainties: {}", StatusReason.Condition)]
+    [InlineData("bridge", "uncertainties: {}\nsweep: {token.bridge: [custodian]}", StatusReason.Condition)]
+    [InlineData("bridge", "uncertainties: {bridge: [custodian]}", StatusReason.Condition)]
+    [InlineData("custodian", "uncertainties: {}\nsweep: {token.bridge: [bridge]}", StatusReason.Checked)]
     public void A_limit_must_hold_at_the_peak_that_the_chosen_kind_declares(
-        string declared, string choice, RunStatus expected)
+        string declared, string choice, StatusReason expected)
     {
         var campaign = TestCampaigns.Parse($$"""
             {{Crash}}
@@ -112,7 +115,7 @@ public sealed class SlotLimitTests
             limits: [token.bridge.knownBacking.p50 > 95 %]
             """);
 
-        Assert.Equal(expected, GetStatus(campaign));
+        Assert.Equal(expected, GetReason(campaign));
     }
 
     [Fact]
@@ -131,14 +134,15 @@ public sealed class SlotLimitTests
             limits: [token.bridge.stolen.p50 < 10B USD]
             """);
 
-        Assert.Equal(RunStatus.Pass, GetStatus(campaign));
+        Assert.Equal(StatusReason.Checked, GetReason(campaign));
     }
 
     [Theory]
-    [InlineData("key-compromise, organisations: 1, target: bridge", RunStatus.Pass)]
-    [InlineData("key-compromise, organisations: 1, target: token.bridge", RunStatus.Pass)]
-    [InlineData("price-jump, size: -1 %, market: token.underlying, fall: 40m, recovery: 24h", RunStatus.NotTested)]
-    public void A_resisted_theft_tests_the_sale_of_stolen_funds(string shock, RunStatus expected)
+    [InlineData("key-compromise, organisations: 1, target: bridge", StatusReason.Checked)]
+    [InlineData("key-compromise, organisations: 1, target: token.bridge", StatusReason.Checked)]
+    [InlineData(
+        "price-jump, size: -1 %, market: token.underlying, fall: 40m, recovery: 24h", StatusReason.AttackBlocked)]
+    public void A_resisted_theft_tests_the_sale_of_stolen_funds(string shock, StatusReason expected)
     {
         var campaign = TestCampaigns.Parse($$"""
             {{Header}}
@@ -154,7 +158,7 @@ public sealed class SlotLimitTests
             limits: [bridge.stolen.p50 < 10B USD]
             """);
 
-        Assert.Equal(expected, GetStatus(campaign));
+        Assert.Equal(expected, GetReason(campaign));
     }
 
     [Theory]
@@ -302,8 +306,12 @@ public sealed class SlotLimitTests
         Assert.Equal(isKept, continued!.Tests(campaign.Limits[0]));
     }
 
-    private static RunStatus GetStatus(Campaign campaign) =>
-        AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses)).Status;
+    private static StatusReason GetReason(Campaign campaign) =>
+        AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses)).Reason;
+
+    /// <summary>Returns the reason without the limits that the lenders' bad debt would need too.</summary>
+    private static StatusReason GetReasonOfFunds(Campaign campaign) =>
+        GetReason(campaign) is not StatusReason.LimitMissing and var reason ? reason : StatusReason.Checked;
 
     private static Campaign CreateLenders(string declared, string chosen, string limits) => TestCampaigns.Parse($$"""
         {{Crash}}

@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Statistics;
 using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;

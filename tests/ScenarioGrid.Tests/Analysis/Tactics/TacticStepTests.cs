@@ -208,7 +208,7 @@ public sealed class TacticStepTests
 
         var state = RunSearches(shortlist, CreateRunner(swept.Campaign));
 
-        Assert.Equal(RunStatus.Undecided, Assess(state, omitted).Status);
+        Assert.Equal(RunStatus.Open, Assess(state, omitted).Status);
     }
 
     [Fact]
@@ -275,7 +275,7 @@ public sealed class TacticStepTests
 
         var verdicts = state.Frontier.Cells.Select(cell => cell.Verdict);
         Assert.Equal([Verdict.Fail, Verdict.Fail, Verdict.Undecided], verdicts);
-        Assert.Equal(RunStatus.Undecided, Assess(state).Status);
+        Assert.Equal(RunStatus.Open, Assess(state).Status);
         Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticRoundsExhausted);
     }
 
@@ -288,7 +288,7 @@ public sealed class TacticStepTests
 
         var state = RunSearches(Sweep(campaign), runner);
 
-        Assert.Equal(RunStatus.Undecided, Assess(state).Status);
+        Assert.Equal(RunStatus.Open, Assess(state).Status);
         Assert.True(state.Evidence.TacticSearches[0].TacticsFailed > 0);
         Assert.Contains(Assess(state).Findings, finding => finding.Code == FindingCode.TacticError);
     }
@@ -314,7 +314,7 @@ public sealed class TacticStepTests
 
         var assessment = Assess(state.With(evidence));
         Assert.Equal("pump", evidence.TimeStep!.Tactic!.Attack);
-        Assert.Equal(breaches ? RunStatus.Undecided : RunStatus.Pass, assessment.Status);
+        Assert.Equal(breaches ? RunStatus.Open : RunStatus.Pass, assessment.Status);
         Assert.Equal(breaches, assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic));
     }
 

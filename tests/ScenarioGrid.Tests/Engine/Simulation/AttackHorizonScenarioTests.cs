@@ -132,7 +132,7 @@ public class AttackHorizonScenarioTests
     /// <summary>Guardians veto two of three proposals within the three days, so the median path is safe. The rest would
     /// be executed on day 7.</summary>
     [Theory]
-    [InlineData("3d", RunStatus.NotTested)]
+    [InlineData("3d", RunStatus.Open)]
     [InlineData("14d", RunStatus.Fail)]
     public void A_veto_on_the_median_path_does_not_hide_a_vote_that_ends_after_the_horizon(
         string horizon, RunStatus expected)

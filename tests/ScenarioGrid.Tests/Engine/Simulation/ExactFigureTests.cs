@@ -31,9 +31,9 @@ public class ExactFigureTests
     [InlineData("uncertainties: {careful: [careless]}", RunStatus.Fail)]
     [InlineData("uncertainties: {box: [careless]}", RunStatus.Fail)]
     [InlineData("assumptions: {careful.theftRate: [1.5 %/yr]}", RunStatus.Pass)]
-    [InlineData("assumptions: {careful.theftRate: [3 %/yr]}", RunStatus.Conditional)]
+    [InlineData("assumptions: {careful.theftRate: [3 %/yr]}", RunStatus.Open)]
     [InlineData("presets: {proposal: {box.funds: 150M USD}}", RunStatus.Pass)]
-    [InlineData("presets: {proposal: {careless.funds: 150M USD}}", RunStatus.NotTested)]
+    [InlineData("presets: {proposal: {careless.funds: 150M USD}}", RunStatus.Open)]
     public async Task A_figure_follows_every_setting_on_which_it_depends(string section, RunStatus expected) =>
         Assert.Equal(expected, (await AssessAsync(Limit + section)).Status);
 

@@ -45,7 +45,6 @@ public class TheftRouteScenarioTests
             var simulated = CampaignRun.Means(campaign)(route.Name == "reorg" ? "it.reorgLoss" : "it.stolen");
 
             Assert.True(simulated / route.Takes is > 0.99 and < 1.01, $"{route} took {simulated} USD");
-            Assert.Equal(route.Trigger?.Port, campaign.Shocks.SingleOrDefault()?.Kind.Shock?.StressInput);
         }
     }
 
@@ -95,7 +94,7 @@ public class TheftRouteScenarioTests
     public void A_quorum_falls_with_its_fewest_operators(int organisations, double millions)
     {
         const string Ronin = $"{Multisig}, signers: 9, threshold: 5, largestOrganisation: 4, keyCompromise: 0 /yr";
-        Assert.Equal(2, Analyse(Create(Ronin)).GetRoutes("it")[0].Trigger?.MinValue);
+        Assert.EndsWith("(2 operators)", Analyse(Create(Ronin)).GetRoutes("it")[0].Needs, StringComparison.Ordinal);
         AssertStolen(millions, Ronin, $"{{at: 1h, shock: key-compromise, target: it, organisations: {organisations}}}");
     }
 

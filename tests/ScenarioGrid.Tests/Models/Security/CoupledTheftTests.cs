@@ -120,7 +120,7 @@ public class CoupledTheftTests
     {
         string[] settings = [Closed, "limits=[bridge.downtime.p50 < 1000000d]"];
 
-        Assert.Equal(RunStatus.NotTested, await AssessAsync([.. settings, "bridge.responseTime=8h"]));
+        Assert.Equal(RunStatus.Open, await AssessAsync([.. settings, "bridge.responseTime=8h"]));
         Assert.Equal(RunStatus.Pass, await AssessAsync([.. settings, "scenario.stress=[]"]));
     }
 

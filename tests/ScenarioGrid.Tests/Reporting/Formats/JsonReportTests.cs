@@ -17,7 +17,7 @@ public class JsonReportTests
     {
         var outcome = SampleOutcome.TwoAxes();
         var root = Json(outcome);
-        Assert.Equal(7, (int)root["schemaVersion"]!);
+        Assert.Equal(8, (int)root["schemaVersion"]!);
         Assert.Equal(outcome.Campaign.Seed, (ulong)root["seed"]!);
         Assert.Equal(outcome.Provenance.ResultHash, (string)root["provenance"]!["resultHash"]!);
         var cells = root["cells"]!.AsArray();

@@ -47,7 +47,7 @@ public class MarkdownReportTests
         var choice = outcome.Frontier.Recommendation! with { Cell = cells[0], Reason = DecisionReason.NonePasses };
         outcome = outcome with { Frontier = outcome.Frontier with { Cells = cells, Recommendation = choice } };
         var text = Text(outcome.Reassess());
-        Assert.Contains("## ? Undecided", text, StringComparison.Ordinal);
+        Assert.Contains("## ? Open (too close to call)", text, StringComparison.Ordinal);
     }
 
     private static string Text(RunOutcome outcome) =>

@@ -40,7 +40,7 @@ public class RunSummaryTests
         Summaries.AssertFits(Shapes[shape]());
 
     [Theory]
-    [InlineData(7.99e6, false, 0, RunStatus.Undecided)]
+    [InlineData(7.99e6, false, 0, RunStatus.Open)]
     [InlineData(3e6, true, 0, RunStatus.Incomplete)]
     [InlineData(9e6, true, 0, RunStatus.Incomplete)]
     [InlineData(3e6, false, 1, RunStatus.Disputed)]
@@ -63,7 +63,7 @@ public class RunSummaryTests
 
         var summary = Summarise(Create([1e6, 2e6, 3e6], evidence: evidence));
 
-        Assert.Equal(RunStatus.Conditional, summary.Status);
+        Assert.Equal(RunStatus.Open, summary.Status);
         Assert.Matches("below about 100 s.*60 s", Assert.Single(summary.Find("holds-only-while")).Text);
         Assert.Equal(Verdict.Undecided, summary.Reported!.Configuration.Limits[0].Mark);
     }
@@ -200,16 +200,18 @@ public class RunSummaryTests
     }
 
     [Theory]
-    [InlineData(24e6, 24e6, ReadingSource.Tactic)]
-    [InlineData(12e6, 18e6, ReadingSource.Simulation)]
-    public void A_tactic_gives_the_figure_if_it_is_the_worst_case(double loss, double shown, ReadingSource source)
+    [InlineData(24e6, "$2M ✓ $18M ✗; not run $24M ✗")]
+    [InlineData(12e6, "$2M ✓ $18M ✗")]
+    public void A_tactic_that_only_one_configuration_faced_gets_a_row_of_its_own(double loss, string expected)
     {
         var evidence = new DecisionEvidence { AttackCases = [CreateTactic(cell: 2, loss, profit: 5e6, Verdict.Fail)] };
 
-        var row = new SummaryScreen(Summarise(Create([1e6, 2e6, 9e6], stressFactor: 2, evidence))).Rows[0];
+        var screen = new SummaryScreen(Summarise(Create([1e6, 2e6, 9e6], stressFactor: 2, evidence)));
 
-        Assert.Equal((shown, source), (row.Today!.Value, row.Today.Source));
-        Assert.Equal(source == ReadingSource.Tactic, row.Case.Contains("today"));
+        var rows = screen.Rows.Where(row => row.Metric.Limit is not null)
+            .Select(row => $"{ReadingText.Format(row.Metric, row.Reported).Text} "
+                + ReadingText.Format(row.Metric, row.Today!).Text);
+        Assert.Equal(expected, string.Join("; ", rows));
     }
 
     [Fact]
@@ -240,7 +242,7 @@ public class RunSummaryTests
         var reason = new Finding(FindingCode.HorizonTooShort, FindingSeverity.Error).With("value", 11e6)
             .With("horizon", 86_400) with { Subject = "vaults.badDebt.mean < 8M USD" };
         var row = new CaseCheck(CaseId.Base, PassCheck.Horizon, CaseOutcome.NotTested) { Reason = reason };
-        var evidence = new DecisionEvidence { Checks = [new(0, PassCheck.Coverage, [row]) { Rejection = row }] };
+        var evidence = new DecisionEvidence { Checks = [new(0, PassCheck.Losses, [row]) { Rejection = row }] };
 
         var summary = Summarise(Create([1e6, 2e6, 10e6], evidence: evidence));
 
@@ -293,8 +295,8 @@ public class RunSummaryTests
     [Fact]
     public void The_largest_remaining_risk_ranks_first()
     {
-        var route = LabelledFinding.Caveat("largest-route", FindingTopic.StillAtRisk, "").With("takes", 1e6);
-        var loss = LabelledFinding.Caveat("uncovered-loss", FindingTopic.StillAtRisk, "").With("es99", 5e6);
+        var route = LabelledFinding.Caveat(FindingCode.LargestRoute, FindingTopic.StillAtRisk, "").With("takes", 1e6);
+        var loss = LabelledFinding.Caveat(FindingCode.UncoveredLoss, FindingTopic.StillAtRisk, "").With("es99", 5e6);
 
         Assert.Equal((1e6, 5e6), (RiskCaveats.GetAmount(route), RiskCaveats.GetAmount(loss)));
     }
@@ -348,8 +350,10 @@ public class RunSummaryTests
         var blank = new Finding(default, FindingSeverity.Error) { Subject = data.Campaign.Limits[0].Text, Cell = 2 };
         var sample = figures.Aggregate(blank, (finding, figure) => finding.With(figure, 60));
 
-        Assert.All(
-            Enum.GetValues<FindingCode>(), code => Assert.NotEmpty(templates.Fill(sample with { Code = code }).Text));
+        // The later codes are caveats, which the summary words itself.
+        var assessed = Enum.GetValues<FindingCode>().Where(code => code < FindingCode.LowersRisk);
+
+        Assert.All(assessed, code => Assert.NotEmpty(templates.Fill(sample with { Code = code }).Text));
     }
 
     private static RunSummary Summarise(RunOutcome outcome)

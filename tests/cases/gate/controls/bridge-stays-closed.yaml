@@ -23,3 +23,4 @@ scenario:
        sellImpact: 2 %, fixed: [at, sellImpact, maxLoanDiscount]}
 limits:
   - lender.badDebt.p90 < 3M USD
+  - bridge.stolen.p95 < 21M USD

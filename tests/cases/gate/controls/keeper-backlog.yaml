@@ -17,3 +17,4 @@ scenario:
     - {name: crash, at: 4m, shock: price-jump, market: eth, size: -35 %, fall: 5m, recovery: 0s}
 limits:
   - lending.liquidated.p50 < 70M USD
+  - lending.badDebt.p50 < 5.1M USD

@@ -8,4 +8,4 @@ scenario:
   tick: 1h
   instances:
     safe: {kind: council-treasury, value: 100M USD, signers: 12, threshold: 9}
-limits: [safe.runway.p5 > 365d]
+limits: [safe.runway.p5 > 365d, safe.annualLoss < 1.3M USD]

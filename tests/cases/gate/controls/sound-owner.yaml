@@ -1,4 +1,4 @@
-# Must pass. The owner of 4 of 7 is less likely to fall than the signers, who take 21M USD.
+# The signers take 21M USD. The owner can take everything, but the limit on the annual loss counts that.
 version: 1
 campaign: sound-owner
 seed: 1
@@ -13,4 +13,4 @@ scenario:
   stressTick: 10m
   stress:
   - {name: keys, at: 1h, shock: key-compromise, target: bridge}
-limits: [bridge.stolen.p75 < 60M USD]
+limits: [bridge.stolen.p75 < 60M USD, bridge.annualLoss < 6.7M USD]

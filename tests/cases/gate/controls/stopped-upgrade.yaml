@@ -14,3 +14,4 @@ scenario:
     - {at: 1h, shock: key-compromise, target: c}
 limits:
   - b.stolen.p75 < 30M USD
+  - b.annualLoss < 1.2M USD

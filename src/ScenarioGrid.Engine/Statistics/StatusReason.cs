@@ -1,7 +1,11 @@
-namespace ScenarioGrid.Analysis.Gating;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 
-/// <summary>The reason for the status of a configuration. Each reason belongs to one status.</summary>
-public enum CellReason
+namespace ScenarioGrid.Engine.Statistics;
+
+/// <summary>The reason for the status of a run or a configuration. Each reason belongs to one status.</summary>
+[JsonConverter(typeof(StatusReasonConverter))]
+public enum StatusReason
 {
     /// <summary>The run has not finished, so its checks can still overturn the result.</summary>
     Unfinished,
@@ -54,9 +58,15 @@ public enum CellReason
     /// <summary>The run is no evidence about a change from the current configuration.</summary>
     ChangeNotTested,
 
+    /// <summary>The limits are met, but a theft, bad debt or an attack route needs a further limit.</summary>
+    LimitMissing,
+
     /// <summary>The limits are met only under a condition, such as the stated value of an assumed input.</summary>
     Condition,
 
     /// <summary>The configuration would pass, but the campaign is a draft.</summary>
     Draft,
 }
+
+/// <summary>The converter that writes a reason as its code.</summary>
+public sealed class StatusReasonConverter() : JsonStringEnumConverter<StatusReason>(JsonNamingPolicy.KebabCaseLower);

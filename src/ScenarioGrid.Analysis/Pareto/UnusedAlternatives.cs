@@ -2,7 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 
-namespace ScenarioGrid.Analysis.Assessment;
+namespace ScenarioGrid.Analysis.Pareto;
 
 /// <summary>The instances that a sweep or a stress case can choose, and that a configuration does not use.</summary>
 /// <remarks>They are simulated and may be attacked, but their losses are not those of the configuration.</remarks>

@@ -1,12 +1,12 @@
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Cases;
 
-namespace ScenarioGrid.Analysis.Assumptions;
+namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The check of the assumed inputs in the configurations on which the answer depends.</summary>
 /// <remarks>
@@ -127,14 +127,11 @@ internal sealed class AssumptionStep : IDecisionStep
         double GetMeanHarm(EvaluatedCell cell) => limit.AdverseSign
             * results[cell.Index].At(limit.Measure, mean, campaign.Statistics.Count).Value;
 
-        // The check of routes simulates nothing, so no attempt is spent on a cell that it would refuse.
-        bool StagesRoutes(EvaluatedCell cell)
-        {
-            var cases = RequiredCase.FindAll(campaign, cell, results[cell.Index]);
-            return !new RouteCheck().Run(campaign, cases).Any(Gate.WithholdsPass);
-        }
+        // No attempt is spent on a cell whose sweep already shows an open route or a loss without a limit.
+        bool MayPass(EvaluatedCell cell) => !UnlimitedLosses.AreInSweep(campaign, cell, results[cell.Index])
+            && !new OpenRoutes(campaign, RequiredCase.FindAll(campaign, cell, results[cell.Index])).ExistAsStated;
 
-        var safestFirst = candidates.Where(StagesRoutes).OrderByDescending(cell => GetMargin(cell, last.Limit))
+        var safestFirst = candidates.Where(MayPass).OrderByDescending(cell => GetMargin(cell, last.Limit))
             .ThenBy(GetMeanHarm).ThenByDescending(ranking.GetChangeSize).ToList();
 
         // The next best cells are usually as marginal, so each attempt skips some. The last takes the safest.

@@ -1,0 +1,204 @@
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Analysis.PassChecks;
+
+/// <summary>A loss without a limit, in the case in which it is largest.</summary>
+/// <param name="Case">The case.</param>
+/// <param name="Limit">The suggested limit. Its measure is numbered among all measures, stored or not.</param>
+/// <param name="Finding">The finding that asks for that limit.</param>
+internal sealed record UnlimitedLoss(RequiredCase Case, LimitSpec Limit, Finding Finding);
+
+/// <summary>The search for the thefts and the bad debt that the cases of one cell show, and no limit covers.</summary>
+/// <remarks>
+/// A case shows a loss if its VaR 95 is above rounding error. After the horizon, only a loss that a control without
+/// stress lacks counts, because random thefts occur in any wait that is long enough.
+/// </remarks>
+internal sealed class UnlimitedLosses(CellInspector inspector)
+{
+    private const string Tail = "p95";
+    private const string Median = "p50";
+
+    /// <summary>The loss in dollars that is treated as rounding error.</summary>
+    private const double Negligible = 1;
+
+    /// <summary>The largest share of paths that a limit may ignore and still cover a loss.</summary>
+    private const double MaxIgnoredShare = 0.5;
+
+    /// <summary>The paths that show whether a loss follows the horizon (assumed).</summary>
+    private const int LaterPaths = 2 * CellInspector.ScreeningPaths;
+
+    private readonly Campaign _campaign = inspector.Campaign.WithAllMeasures();
+
+    /// <summary>Returns true for a theft or bad debt, as opposed to a running cost or a part of another loss.</summary>
+    public static bool NeedsLimit(MeasureSpec measure) =>
+        measure is { IsSum: false, Slot: null, Port: { IsLoss: true, IsRunningLoss: false } };
+
+    /// <summary>Returns true if the stored base case of a cell shows such a loss. Nothing is simulated.</summary>
+    public static bool AreInSweep(Campaign campaign, EvaluatedCell cell, CellResult result)
+    {
+        var plan = new ScenarioPlan(campaign);
+        var wired = plan.WiringVariants.ResolveCampaign(campaign, cell.Settings);
+        return ListUnlimited(wired, UnusedAlternatives.Find(plan, cell.Index))
+            .Any(measure => Read(campaign, result, measure, Tail).Value > Negligible);
+    }
+
+    /// <summary>Returns the losses, largest first, or null if a case could not be simulated.</summary>
+    public List<UnlimitedLoss>? Find(List<RequiredCase> cases)
+    {
+        var unused = UnusedAlternatives.Find(new ScenarioPlan(inspector.Campaign), inspector.Cell.Index);
+        var getUnlimited = inspector.AnalyseByWiring(wired => ListUnlimited(wired, unused));
+        var exposed = cases.FindAll(required => getUnlimited(required).Count > 0);
+        inspector.Run(exposed.SelectMany(required => ListFirstRequests(required, getUnlimited(required))));
+
+        var sightings = new List<Sighting>();
+        foreach (var required in exposed)
+        {
+            var losses = getUnlimited(required);
+            if (FindByHorizon(required, losses) is not { } early || FindLater(required, losses) is not { } late)
+            {
+                return null;
+            }
+
+            sightings.AddRange([.. early, .. late]);
+        }
+
+        var largestFirst = sightings.OrderByDescending(sighting => sighting.Value);
+        return [.. largestFirst.GroupBy(sighting => sighting.Measure).Select(Describe)];
+    }
+
+    private static List<int> ListUnlimited(Campaign wired, IReadOnlySet<string> unusedInstances) =>
+    [
+        .. from index in Enumerable.Range(0, wired.Measures.Count)
+           let measure = wired.Measures[index]
+           where NeedsLimit(measure) && !unusedInstances.Contains(wired.Instances[measure.Instance].Name)
+           where !LossCoverage.IsLimited(wired, measure, MaxIgnoredShare)
+           select index,
+    ];
+
+    private static Estimate Read(Campaign campaign, CellResult result, int measure, string statistic) =>
+        result.At(measure, campaign.Statistics.ToList().IndexOf(statistic), campaign.Statistics.Count);
+
+    private static CaseRequest CreateRequest(RequiredCase required, int paths) =>
+        required.Request with { Paths = Math.Min(paths, required.Request.Paths), IncludesUnstoredMeasures = true };
+
+    private IEnumerable<CaseRequest> ListFirstRequests(RequiredCase required, List<int> losses)
+    {
+        if (FindSwept(required, losses) is null)
+        {
+            yield return CreateRequest(required, inspector.GetTailPaths(required));
+        }
+
+        if (inspector.GetContinuation(required) is { HasUnfinishedStress: true } continuation)
+        {
+            yield return CreateRequest(required, GetLaterPaths(required)) with { Continuation = continuation };
+        }
+    }
+
+    private int GetLaterPaths(RequiredCase required) => Math.Min(LaterPaths, inspector.GetTailPaths(required));
+
+    /// <summary>Returns the result of the sweep if it has all the losses of a case.</summary>
+    private CellResult? FindSwept(RequiredCase required, List<int> losses) =>
+        required.Id == CaseId.Base && losses.Max() < inspector.Campaign.Measures.Count ? inspector.SweptResult : null;
+
+    private List<Sighting>? FindByHorizon(RequiredCase required, List<int> losses)
+    {
+        if (FindSwept(required, losses) is { } swept)
+        {
+            return ListShown(required, losses, swept);
+        }
+
+        List<Sighting>? Simulate(int paths) => inspector.Run(CreateRequest(required, paths)) is [{ Error: null } result]
+            ? ListShown(required, losses, result)
+            : null;
+        var screened = Simulate(inspector.GetTailPaths(required));
+        return screened is { Count: > 0 } ? Simulate(_campaign.Paths) : screened;
+    }
+
+    private List<Sighting>? FindLater(RequiredCase required, List<int> losses)
+    {
+        if (inspector.GetContinuation(required) is not { HasUnfinishedStress: true } continuation)
+        {
+            return [];
+        }
+
+        List<Sighting>? Simulate(int paths)
+        {
+            var request = CreateRequest(required, paths) with { Continuation = continuation };
+            if (inspector.Run(request) is not [{ Error: null } stressed])
+            {
+                return null;
+            }
+
+            var shown = ListShown(required, losses, stressed);
+            var control = request with { Continuation = continuation with { IsControl = true } };
+            return shown.Count > 0 && inspector.Run(control) is [{ Error: null } calm]
+                ? shown.FindAll(sighting => IsStaged(sighting.Measure, stressed, calm))
+                : shown;
+        }
+
+        var screened = Simulate(GetLaterPaths(required));
+        var confirmed = screened is { Count: > 0 } ? Simulate(_campaign.Paths) : screened;
+        return confirmed?.ConvertAll(sighting => sighting with { IsLater = true });
+    }
+
+    /// <remarks>
+    /// In a long wait, random thefts reach the tail of the control. The median then shows the stress.
+    /// </remarks>
+    private bool IsStaged(int measure, CellResult stressed, CellResult control) =>
+        !Shows(control, measure, Tail) || (Shows(stressed, measure, Median) && !Shows(control, measure, Median));
+
+    private bool Shows(CellResult result, int measure, string statistic) =>
+        Read(_campaign, result, measure, statistic).Value > Negligible;
+
+    private List<Sighting> ListShown(RequiredCase required, List<int> losses, CellResult result)
+    {
+        var statistic = _campaign.UsesMedians(required.Request.Settings) ? Median : Tail;
+        Sighting Measure(int measure)
+        {
+            // A limit must also hold at 95 % confidence, and at the peak of its loss.
+            var loss = Read(_campaign, result, measure, statistic);
+            var worst = FindPeak(measure, result) is { } peak ? Read(_campaign, result, peak, statistic) : loss;
+            double[] ceilings = [loss.Value, loss.High, worst.Value, worst.High];
+            return new Sighting(required, measure, loss.Value, ceilings.Where(double.IsFinite).DefaultIfEmpty().Max());
+        }
+
+        var shown = losses.FindAll(measure => Shows(result, measure, statistic));
+        return shown.Count == 0 || inspector.IsRefusedByAttacker(required, result) ? [] : shown.ConvertAll(Measure);
+    }
+
+    /// <summary>Returns the measure of a loss at its peak, or null if a result has none.</summary>
+    private int? FindPeak(int measure, CellResult result)
+    {
+        var loss = _campaign.Measures[measure];
+        var name = $"{_campaign.Instances[loss.Instance].Name}.{loss.Port.Peak?.Port}";
+        var peak = _campaign.IndexInCase(name, loss.Case);
+        return peak >= 0 && peak < result.Estimates.Length / _campaign.Statistics.Count ? peak : null;
+    }
+
+    private UnlimitedLoss Describe(IEnumerable<Sighting> largestFirst)
+    {
+        var largest = largestFirst.First();
+        var ceiling = largestFirst.Max(sighting => sighting.Ceiling);
+        var measure = _campaign.Measures[largest.Measure];
+        var missing = MissingLimit.Create(_campaign, measure, Tail, ceiling);
+        var finding = new Finding(FindingCode.LossNotLimited, FindingSeverity.Error)
+        {
+            Subject = measure.Name,
+            Parent = largest.Case.Id.StressCase,
+            Missing = missing,
+        };
+        var bound = MissingLimit.SuggestBound(ceiling);
+        var limit = new LimitSpec(largest.Measure, Tail, Comparison.Less, bound, missing.ToString());
+        var horizon = largest.IsLater ? inspector.GetContinuation(largest.Case).Horizon : (double?)null;
+        return new UnlimitedLoss(largest.Case, limit, finding.With("value", largest.Value).With("horizon", horizon));
+    }
+
+    /// <summary>The estimate of a loss in one case, and the figure that a limit on it must exceed.</summary>
+    private sealed record Sighting(RequiredCase Case, int Measure, double Value, double Ceiling, bool IsLater = false);
+}

@@ -1,0 +1,66 @@
+using ScenarioGrid.Engine.Campaigns;
+
+namespace ScenarioGrid.Reporting.Summary;
+
+/// <summary>One row of a limit.</summary>
+/// <param name="Metric">The limit, with the label of the row.</param>
+/// <param name="Read">The function that returns the figure of a configuration.</param>
+/// <param name="Cases">The reported configuration's figures under the conditions of the row.</param>
+internal sealed record LimitRow(Metric Metric, Func<ConfigurationSummary, Reading> Read, IReadOnlyList<Reading> Cases);
+
+/// <summary>The rows of one limit. Each compares the configurations under the same conditions.</summary>
+/// <remarks>
+/// A check can find a worse figure for one configuration, under conditions that another did not face. The other figure
+/// is then a bound if it is worse anyway. Otherwise the check's figure gets a row of its own.
+/// </remarks>
+internal sealed class LimitRows(RunSummary summary, int limit)
+{
+    private readonly Metric _metric = summary.Limits[limit];
+    private readonly ConfigurationSummary[] _shown = [.. summary.Columns.Select(column => column.Configuration)];
+
+    public IEnumerable<LimitRow> List()
+    {
+        // Setting one condition aside can reveal another that not all configurations faced.
+        List<ReadingSource> separate = [];
+        while (_shown.Select(own => ReadWorst(own, separate)).FirstOrDefault(r => Misleads(r, separate)) is { } uneven)
+        {
+            separate.Add(uneven.Source);
+        }
+
+        var cases = ListCases(summary.Reported!.Configuration).ToLookup(reading => separate.Contains(reading.Source));
+        var common = new LimitRow(_metric, configuration => ReadCommon(configuration, separate), [.. cases[false]]);
+        return separate.Select(CreateRow).Prepend(common);
+    }
+
+    private static bool Lacks(ConfigurationSummary configuration, Reading other) =>
+        other.Source > ReadingSource.Exact && !configuration.Conditions.Contains(other.Source);
+
+    private IReadOnlyList<Reading> ListCases(ConfigurationSummary configuration) =>
+        configuration.LimitsByCase.ElementAtOrDefault(limit) ?? [configuration.Limits[limit]];
+
+    /// <summary>Returns true if a figure is worse than that of a configuration which escaped its conditions.</summary>
+    private bool Misleads(Reading figure, List<ReadingSource> separate) => !figure.IsMissing
+        && _shown.Any(other => Lacks(other, figure) && ReadWorst(other, separate).Headroom > figure.Headroom);
+
+    private Reading ReadWorst(ConfigurationSummary configuration, List<ReadingSource> separate)
+    {
+        var worst = configuration.Limits[limit];
+        var others = ListCases(configuration).Where(r => !separate.Contains(r.Source) && r.IsComparable);
+        return separate.Contains(worst.Source) ? others.MinBy(r => r.Slack) ?? Reading.Missing : worst;
+    }
+
+    private Reading ReadCommon(ConfigurationSummary configuration, List<ReadingSource> separate)
+    {
+        var own = ReadWorst(configuration, separate);
+        var isBound = _shown.Any(other => Lacks(configuration, ReadWorst(other, separate)));
+        return isBound ? own.ToBound() : own;
+    }
+
+    private LimitRow CreateRow(ReadingSource source)
+    {
+        Reading Read(ConfigurationSummary configuration) =>
+            ListCases(configuration).Where(r => r.Source == source).MinBy(r => r.Slack) ?? Reading.Missing;
+        var condition = SettingLabels.ToLowerCase(ReadingText.NameCase(Reading.Missing with { Source = source }));
+        return new LimitRow(_metric with { Label = $"{_metric.Label} ({condition})" }, Read, []);
+    }
+}
