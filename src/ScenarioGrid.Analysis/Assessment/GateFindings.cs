@@ -60,7 +60,7 @@ internal static class GateFindings
         var severity = status.IsConditional() ? FindingSeverity.Error : FindingSeverity.Warning;
         foreach (var cell in context.AssessedCells.Reverse().Where(cell => cell.IsConditional))
         {
-            if (cell.Assumptions is { Holds: false } check)
+            if (cell is { Assumptions: { Holds: false } check, BreachesAtPeak: false })
             {
                 yield return Describe(context, check, severity);
             }

@@ -43,7 +43,8 @@ internal sealed class ConditionStep : IDecisionStep
     }
 
     private static bool IsUnexplained(EvaluatedCell cell) =>
-        cell is { IsConditional: true, Assumptions: { Holds: false, Condition: null, Inputs: > 0 } };
+        cell is { IsConditional: true, BreachesAtPeak: false }
+        && cell.Assumptions is { Holds: false, Condition: null, Inputs: > 0 };
 
     /// <summary>Takes the leading inputs as known and checks again, as a user would do run after run.</summary>
     private static AssumptionCheck AddLeaders(

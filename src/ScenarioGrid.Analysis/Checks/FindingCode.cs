@@ -108,9 +108,12 @@ public enum FindingCode
 
     /// <summary>
     /// A case shows a theft or bad debt that no limit covers. The value is its VaR 95. A horizon is given if the loss
-    /// occurs only after the scenario.
+    /// occurs only after the scenario. If only a listed assumption shows it, <c>assumedValue</c> replaces the value.
     /// </summary>
-    /// <remarks>Subject: the loss. Parent: the stress case, if any. Figures: <c>value</c>, <c>horizon</c>.</remarks>
+    /// <remarks>
+    /// Subject: the loss. Parent: the stress case, if any. Figures: <c>value</c>, <c>assumedValue</c>, <c>horizon</c>,
+    /// <c>exposure</c>.
+    /// </remarks>
     LossNotLimited,
 
     /// <summary>

@@ -1,6 +1,7 @@
 using System.Reflection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Analysis.Pareto;
@@ -16,7 +17,9 @@ internal static class LossCoverage
     /// <param name="maxToleratedShare">The largest share of paths that the limit may ignore.</param>
     public static bool IsLimited(Campaign campaign, MeasureSpec loss, double maxToleratedShare = 1)
     {
-        var limits = campaign.Limits.Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
+        // A limit on the spread of a loss holds even if the loss is certain.
+        var limits = campaign.Limits.Where(limit => limit.Estimator.LimitTest != LimitTest.ObservedValues)
+            .Where(limit => GetIgnoredShare(limit) <= maxToleratedShare + Rounding);
         var terms = limits.SelectMany(limit => WorstValues.GetSignedTerms(campaign, limit))
             .Where(term => campaign.Measures[term.Term].Case == loss.Case);
         var coveredBy = ListCovering(loss);
@@ -34,6 +37,13 @@ internal static class LossCoverage
     /// <summary>Returns true if an upper limit on another measure covers a loss, in whichever named case.</summary>
     public static bool Covers(Campaign campaign, MeasureSpec limited, MeasureSpec loss) =>
         Covers(campaign, limited, adverseSign: 1, loss, ListCovering(loss));
+
+    /// <summary>Returns true if two losses of one instance are a whole and the share that one party bears.</summary>
+    /// <remarks>Each is declared to cover the other, because a campaign may limit either.</remarks>
+    public static bool IsPartOf(MeasureSpec part, MeasureSpec whole) =>
+        part is { IsSum: false, Port: { IsLoss: false, HasExposure: true } } && whole.Port.IsLoss
+        && part.Instance == whole.Instance && part.Case == whole.Case && part.Port.Unit == whole.Port.Unit
+        && ListCovering(part).Contains(whole.Port.Name) && ListCovering(whole).Contains(part.Port.Name);
 
     private static IReadOnlyList<string> ListCovering(MeasureSpec loss) =>
         loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];

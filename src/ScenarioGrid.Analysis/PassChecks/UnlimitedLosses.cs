@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
@@ -32,6 +33,9 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
 
     /// <summary>The paths that show whether a loss follows the horizon (assumed).</summary>
     private const int LaterPaths = 2 * CellInspector.ScreeningPaths;
+
+    /// <summary>The draws of the assumed inputs that a suggested limit allows for (assumed).</summary>
+    private const int Draws = 16;
 
     private readonly Campaign _campaign = inspector.Campaign.WithAllMeasures();
 
@@ -68,24 +72,43 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
             sightings.AddRange([.. early, .. late]);
         }
 
-        var largestFirst = sightings.OrderByDescending(sighting => sighting.Value);
+        // The last stress case combines the others.
+        var stated = exposed.FindAll(required => required.Tactic is null);
+        var varied = stated.Take(1).Union(stated.TakeLast(1));
+        sightings.AddRange(varied.SelectMany(required => FindUnderAssumptions(required, getUnlimited(required))));
+
+        // A limit on a whole loss covers its parts.
+        var shown = sightings.Select(sighting => _campaign.Measures[sighting.Measure]).Distinct().ToList();
+        sightings.RemoveAll(part =>
+            shown.Exists(whole => LossCoverage.IsPartOf(_campaign.Measures[part.Measure], whole)));
+        var largestFirst = sightings.OrderBy(sighting => sighting.IsAssumed).ThenByDescending(s => s.Value);
         return [.. largestFirst.GroupBy(sighting => sighting.Measure).Select(Describe)];
     }
 
-    private static List<int> ListUnlimited(Campaign wired, IReadOnlySet<string> unusedInstances) =>
-    [
-        .. from index in Enumerable.Range(0, wired.Measures.Count)
-           let measure = wired.Measures[index]
-           where NeedsLimit(measure) && !unusedInstances.Contains(wired.Instances[measure.Instance].Name)
-           where !LossCoverage.IsLimited(wired, measure, MaxIgnoredShare)
-           select index,
-    ];
+    /// <remarks>A limit on one part of a loss says nothing about the others, so they count as losses too.</remarks>
+    private static List<int> ListUnlimited(Campaign wired, IReadOnlySet<string> unusedInstances)
+    {
+        var wholes = wired.Measures.Where(NeedsLimit).ToLookup(measure => measure.Instance);
+        bool IsPart(MeasureSpec part) => wholes[part.Instance].Any(whole => LossCoverage.IsPartOf(part, whole));
+        return
+        [
+            .. from index in Enumerable.Range(0, wired.Measures.Count)
+               let measure = wired.Measures[index]
+               where NeedsLimit(measure) || IsPart(measure)
+               where !unusedInstances.Contains(wired.Instances[measure.Instance].Name)
+               where !LossCoverage.IsLimited(wired, measure, MaxIgnoredShare)
+               select index,
+        ];
+    }
 
     private static Estimate Read(Campaign campaign, CellResult result, int measure, string statistic) =>
         result.At(measure, campaign.Statistics.ToList().IndexOf(statistic), campaign.Statistics.Count);
 
     private static CaseRequest CreateRequest(RequiredCase required, int paths) =>
         required.Request with { Paths = Math.Min(paths, required.Request.Paths), IncludesUnstoredMeasures = true };
+
+    private static CaseRequest Vary(RequiredCase required, IEnumerable<InputOverride> changes, int paths) =>
+        CreateRequest(required, paths) with { Overrides = [.. required.Request.Overrides, .. changes] };
 
     private IEnumerable<CaseRequest> ListFirstRequests(RequiredCase required, List<int> losses)
     {
@@ -119,6 +142,43 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
         var screened = Simulate(inspector.GetTailPaths(required));
         return screened is { Count: > 0 } ? Simulate(_campaign.Paths) : screened;
     }
+
+    /// <summary>Returns the losses at the ends of the ranges under <c>assumptions</c>.</summary>
+    /// <remarks>A corner that cannot be simulated is left to the check of the assumed inputs.</remarks>
+    private IEnumerable<Sighting> FindUnderAssumptions(RequiredCase required, List<int> losses)
+    {
+        if (_campaign.Assumptions.Count == 0)
+        {
+            return [];
+        }
+
+        var varied = CreateVariedCase(required);
+        var corners = new AdverseCorner(varied).ListChanged().ConvertAll(varied.Set);
+        List<Sighting>[] Simulate(IEnumerable<IEnumerable<InputOverride>> chosen, int paths) =>
+            Array.ConvertAll(
+                inspector.Run(chosen.Select(changes => Vary(required, changes, paths))),
+                result => result.Error is null ? ListShown(required, losses, result) : []);
+        var screened = corners.Zip(Simulate(corners, varied.PilotPaths))
+            .SelectMany(corner => corner.Second, (corner, sighting) => (Changes: corner.First, Sighting: sighting));
+        var worst = screened.GroupBy(entry => entry.Sighting.Measure)
+            .Select(entries => entries.MaxBy(entry => entry.Sighting.Value).Changes).Distinct();
+        return Simulate(worst, _campaign.Paths).SelectMany(all => all, (_, one) => one with { IsAssumed = true });
+    }
+
+    /// <summary>Returns the amount by which a draw of the assumed inputs can raise the median of a loss.</summary>
+    private double EstimateShift(Sighting sighting)
+    {
+        var varied = CreateVariedCase(sighting.Case);
+        var draws = Enumerable.Range(0, varied.Assumptions.Length == 0 ? 0 : Draws).Select(varied.Draw);
+        var changes = draws.Select(varied.Set).Prepend([]);
+        var results = inspector.Run(changes.Select(draw => Vary(sighting.Case, draw, CellInspector.ScreeningPaths)));
+        var medians = results.Where(result => result.Error is null)
+            .Select(result => Read(_campaign, result, sighting.Measure, Median).Value).DefaultIfEmpty().ToList();
+        return medians.Max() - medians[0];
+    }
+
+    private VariedCase CreateVariedCase(RequiredCase required) =>
+        new(new ScenarioPlan(inspector.Campaign), required.Id.StressCase, required.Request);
 
     private List<Sighting>? FindLater(RequiredCase required, List<int> losses)
     {
@@ -184,8 +244,14 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
     private UnlimitedLoss Describe(IEnumerable<Sighting> largestFirst)
     {
         var largest = largestFirst.First();
-        var ceiling = largestFirst.Max(sighting => sighting.Ceiling);
         var measure = _campaign.Measures[largest.Measure];
+        var exposure = new CaseExposure(new ScenarioPlan(_campaign), largest.Case.Request.Settings)
+            .GetLargest([measure.Instance]);
+
+        // The new limit must also hold when the assumed inputs vary.
+        var varied = largest.IsAssumed ? 0 : largest.Ceiling + EstimateShift(largest);
+        var ceiling = Math.Max(
+            largestFirst.Max(sighting => sighting.Ceiling), exposure > 0 ? Math.Min(varied, exposure) : varied);
         var missing = MissingLimit.Create(_campaign, measure, Tail, ceiling);
         var finding = new Finding(FindingCode.LossNotLimited, FindingSeverity.Error)
         {
@@ -196,9 +262,14 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
         var bound = MissingLimit.SuggestBound(ceiling);
         var limit = new LimitSpec(largest.Measure, Tail, Comparison.Less, bound, missing.ToString());
         var horizon = largest.IsLater ? inspector.GetContinuation(largest.Case).Horizon : (double?)null;
-        return new UnlimitedLoss(largest.Case, limit, finding.With("value", largest.Value).With("horizon", horizon));
+        finding = finding.With(largest.IsAssumed ? "assumedValue" : "value", largest.Value).With("horizon", horizon);
+        return new UnlimitedLoss(largest.Case, limit, finding.With("exposure", exposure));
     }
 
     /// <summary>The estimate of a loss in one case, and the figure that a limit on it must exceed.</summary>
-    private sealed record Sighting(RequiredCase Case, int Measure, double Value, double Ceiling, bool IsLater = false);
+    private sealed record Sighting(RequiredCase Case, int Measure, double Value, double Ceiling, bool IsLater = false)
+    {
+        /// <summary>True if the estimate is for an end of the ranges under <c>assumptions</c>.</summary>
+        public bool IsAssumed { get; init; }
+    }
 }

@@ -112,7 +112,9 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             Advice: $"Name a file in {finding.Subject}, or remove that limit."),
         FindingCode.NotChecked => new(
             Open, $"The check \"{finding.Subject}\" has no result", Advice: "Run the campaign with all its checks."),
-        FindingCode.PeakExceedsLimit => new(Open, "A limit holds only because prices recover", Quote(finding, "peak")),
+        FindingCode.PeakExceedsLimit => new(
+            Open, "A limit holds at the end, but not at the peak of the loss", Quote(finding, "peak"),
+            "Choose safer settings, or accept the peak with a higher limit."),
         FindingCode.HoldsOnlyWhile => DescribeCondition(finding),
         FindingCode.RouteNotLimited or FindingCode.RouteProfitable =>
             FromNote(Open, RouteText.Summarise(data, finding), RouteText.Describe(data, finding)),
@@ -250,10 +252,15 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
 
     private LabelledFinding DescribeUnlimitedLoss(Finding finding)
     {
-        var loss = Figures.Compact(FormatMean(finding.Subject, finding.GetFigure("value")));
+        const double NearlyAll = 0.99;
+        var value = finding.GetFigure("value") ?? finding.GetFigure("assumedValue");
+        var loss = Figures.Compact(FormatMean(finding.Subject, value));
         var time = finding.Figures.ContainsKey("horizon") ? " after the horizon" : "";
+        var condition = finding.Figures.ContainsKey("assumedValue") ? " under the listed assumptions" : "";
+        var share =
+            finding.GetFigure("exposure") is > 0 and var all && value >= NearlyAll * all ? ", all its funds" : "";
         return new(
-            Open, $"No limit covers {NameAsInLimits(finding.Subject)} ({loss}{time})",
+            Open, $"No limit covers {NameAsInLimits(finding.Subject)} ({loss}{time}{condition}{share})",
             $"That is its VaR 95{Place(finding)}.", $"Add the limit {finding.Missing}, or prevent the loss.");
     }
 

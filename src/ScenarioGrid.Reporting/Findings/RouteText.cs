@@ -36,8 +36,8 @@ internal static class RouteText
         var inputs = DescribeInputs(data, finding);
         if (inputs.Length > 0 && finding.Missing is null)
         {
-            var keys = Prose.List(ListInputs(finding).Select(input => input.Key));
-            remedy = $"Measure and state {keys}, or choose safer settings.";
+            var keys = ListInputs(finding).Select(input => input.Key).ToList();
+            remedy = ConditionText.AdviseMeasuring(data.Campaign, Prose.List(keys), keys);
         }
 
         var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} of {names[0]} takes "

@@ -49,7 +49,7 @@ internal sealed class LimitReader(ReportData data)
     /// <summary>Returns the worst figure of a limit. If the evaluation was cut short, it can only fail.</summary>
     public Reading FindWorst(EvaluatedCell cell, List<Reading> cases)
     {
-        var comparable = cases.Where(reading => reading.IsComparable);
+        var comparable = cases.Where(reading => reading is { IsComparable: true, IsForComparison: false });
         var worst = comparable.OrderBy(reading => reading.Slack).First();
         var isExact = worst.Source == ReadingSource.Exact;
         var isConstant = cases.TrueForAll(reading => reading.Value == worst.Value);
@@ -72,7 +72,7 @@ internal sealed class LimitReader(ReportData data)
             _ => ReadingSource.Simulation,
         });
         ReadingSource[] tactics = cell.AttackCases.Count > 0 ? [ReadingSource.Tactic] : [];
-        return [.. made, .. tactics, .. readings.Select(reading => reading.Source)];
+        return [.. made, .. tactics, .. readings.Where(reading => !reading.IsForComparison).Select(r => r.Source)];
     }
 
     /// <summary>Returns the values of the uncertainties in each stress case that is known for a configuration.
@@ -220,7 +220,8 @@ internal sealed class LimitReader(ReportData data)
             {
                 var breach = cell.Limits[limit].Verdict == Verdict.Fail ? Verdict.Fail : Verdict.Undecided;
                 var mark = same.Holds ? Verdict.Pass : breach;
-                yield return Create(same.Value, ReadingSource.Assumptions, other.StressCase, mark);
+                var figure = Create(same.Value, ReadingSource.Assumptions, other.StressCase, mark);
+                yield return figure with { IsForComparison = true };
             }
         }
     }

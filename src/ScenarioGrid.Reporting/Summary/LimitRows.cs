@@ -45,7 +45,8 @@ internal sealed class LimitRows(RunSummary summary, int limit)
     private Reading ReadWorst(ConfigurationSummary configuration, List<ReadingSource> separate)
     {
         var worst = configuration.Limits[limit];
-        var others = ListCases(configuration).Where(r => !separate.Contains(r.Source) && r.IsComparable);
+        var others = ListCases(configuration)
+            .Where(r => !separate.Contains(r.Source) && r.IsComparable && !r.IsForComparison);
         return separate.Contains(worst.Source) ? others.MinBy(r => r.Slack) ?? Reading.Missing : worst;
     }
 

@@ -21,6 +21,9 @@ public enum ReadingSource
 /// <param name="Source">The computation.</param>
 public sealed record Reading(double Value, double Low, double High, ReadingSource Source)
 {
+    /// <summary>True if the figure repeats another configuration's check, and counts only beside that one.</summary>
+    internal bool IsForComparison { get; init; }
+
     /// <summary>The entry of a configuration that was not simulated under the conditions of a row.</summary>
     internal static Reading Missing { get; } =
         new(double.NaN, double.NaN, double.NaN, ReadingSource.Simulation) { IsMissing = true };

@@ -61,7 +61,7 @@ public sealed record MetricRow(Metric Metric, IReadOnlyList<Reading> Readings, R
 public sealed class SummaryScreen(RunSummary summary)
 {
     /// <summary>The sentence that introduces <see cref="MissingLimits"/>.</summary>
-    public const string LimitAdvice = "If you accept these amounts, add them under \"limits\":";
+    public const string LimitAdvice = "Prevent these losses, or accept them under \"limits\":";
 
     public RunSummary Summary => summary;
 

@@ -42,10 +42,21 @@ public static class ConditionText
             return $"{listed?.Name ?? input.Key} ({Format(campaign, input, input.Value)}{others})";
         }
 
-        var rest = check.LeadersSuffice ? "" : " Other assumed inputs matter too.";
-        return check.LeadingInputs.Count == 0
-            ? "Measure what is assumed, or choose safer settings."
-            : $"Measure and state {Prose.List(check.LeadingInputs.Select(Quote))}, or choose safer settings.{rest}";
+        var inputs = Prose.List(check.LeadingInputs.Select(Quote));
+        return check switch
+        {
+            { LeadingInputs.Count: 0 } => "Measure what is assumed, or choose safer settings.",
+            { LeadersSuffice: false } => $"Choose safer settings. Even with {inputs} known, other inputs breach it.",
+            _ => AdviseMeasuring(campaign, inputs, check.LeadingInputs.Select(input => input.Key)),
+        };
+    }
+
+    /// <summary>Says what to do with measured inputs. A range under "assumptions" overrides a stated value.</summary>
+    internal static string AdviseMeasuring(Campaign campaign, string inputs, IEnumerable<string> keys)
+    {
+        var listed = campaign.Assumptions.Where(axis => keys.Any(axis.Sets)).Select(axis => axis.Name).ToList();
+        var ranges = listed.Count == 0 ? "" : $" and narrow {Prose.List(listed)} under \"assumptions\",";
+        return $"Measure and state {inputs},{ranges} or choose safer settings.";
     }
 
     /// <summary>Returns the label of an input, such as "Pool refill time".</summary>

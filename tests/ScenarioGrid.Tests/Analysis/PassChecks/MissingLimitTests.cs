@@ -54,9 +54,84 @@ public sealed class MissingLimitTests
 
     [Theory]
     [InlineData("bridge.stolen.p25 < 400M USD", StatusReason.LimitMissing)]
+    [InlineData("bridge.stolen.sd < 400M USD", StatusReason.LimitMissing)]
     [InlineData("bridge.stolen.p50 < 400M USD", StatusReason.Checked)]
     public async Task A_limit_that_ignores_most_paths_covers_no_loss(string limit, StatusReason expected) =>
         Assert.Equal(expected, (await AssessAsync(CreateBridge(Keys, limit))).Reason);
+
+    [Theory]
+    [InlineData(2, StatusReason.Checked)]
+    [InlineData(9, StatusReason.LimitMissing)]
+    public async Task A_theft_under_a_listed_assumption_needs_a_limit(int organisations, StatusReason expected)
+    {
+        var text = $$"""
+            version: 1
+            campaign: keys
+            paths: 80
+            scenario:
+              horizon: 8h
+              tick: 20m
+              stressTick: 20m
+              instances: {bridge: {kind: multisig-bridge, tvl: 300M USD, signers: 9, threshold: 6} }
+              stress: [{name: keys, at: 1h, shock: key-compromise, target: bridge, organisations: 1}]
+            assumptions: {keys.organisations: [{{organisations}}]}
+            limits: [bridge.runningCost.p90 < 1M USD]
+            """;
+
+        Assert.Equal(expected, (await AssessAsync(text)).Reason);
+    }
+
+    [Theory]
+    [InlineData("unpaidLoss.p95 < 100k USD", true)]
+    [InlineData("badDebt.p95 < 400M USD", false)]
+    public async Task A_limit_on_one_part_of_a_loss_leaves_the_other_parts_open(string limit, bool isOpen)
+    {
+        // Deleveraging passes all the bad debt on to traders, so none stays unpaid.
+        var text = $$"""
+            version: 1
+            campaign: crash
+            paths: 80
+            scenario:
+              horizon: 1h
+              tick: 1m
+              stressTick: 1m
+              instances:
+                token: {kind: gbm-market, spot: 1 USD}
+                pool: {kind: constant-product-venue, market: token, liquidity: 20M USD}
+                feed: {kind: push-feed, market: token}
+                perps: {kind: perpetual-margin, oracle: feed, router: pool, openInterest: 500M USD, cohorts: 4}
+              stress: [{at: 10m, shock: price-jump, market: token, size: -80 %}]
+            limits: [perps.{{limit}}]
+            """;
+
+        var missing = ListMissing(await AssessAsync(text)).Select(line => line.Figure);
+
+        Assert.Equal(isOpen, missing.Contains("perps.adlLoss.p95"));
+    }
+
+    [Theory]
+    [InlineData("90 %", true)]
+    [InlineData("0 %", false)]
+    public async Task A_shortfall_needs_a_limit_before_it_is_detected(string share, bool isOpen)
+    {
+        var text = $$"""
+            version: 1
+            campaign: custody
+            paths: 80
+            scenario:
+              horizon: 30d
+              tick: 1d
+              instances:
+                eth: {kind: gbm-market}
+                bank: {kind: custodian, market: eth, proofInterval: 300d, misappropriatedShare: {{share}},
+                       leakRate: 0 /yr}
+            limits: [bank.runningCost.p95 < 10M USD]
+            """;
+
+        var missing = ListMissing(await AssessAsync(text)).Select(line => line.Figure);
+
+        Assert.Equal(isOpen, missing.Contains("bank.reserveShortfall.p95"));
+    }
 
     [Theory]
     [InlineData(Wait, StatusReason.LimitMissing)]
