@@ -116,7 +116,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
     [Reserve] [Bounds(0)] public Lane<Usd> InsuranceFund { get; } = Lane.Output<Usd>(0, Aggregation.Min);
 
     /// <summary>Bad debt deducted pro rata from all accounts with positive equity.</summary>
-    [BorneBy("solvent traders", "badDebt", "peakBadDebt", "shortfallShare", "haircut", "linked.unpaid")]
+    [BorneBy("solvent traders", "badDebt", "peakBadDebt", "linked.unpaid")]
     [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -126,8 +126,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
 
     /// <summary>Bad debt deducted from the gains of profitable perpetual positions.</summary>
     [CreditLoss]
-    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "shortfallShare", "haircut", "adlNotional",
-        "linked.unpaid")]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional", "linked.unpaid")]
     [Peak(nameof(PeakAdlLoss))]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
