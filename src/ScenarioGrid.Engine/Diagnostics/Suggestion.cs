@@ -6,7 +6,7 @@ namespace ScenarioGrid.Engine.Diagnostics;
 /// <c>liquidationThreshold</c>. The distance counts insertions, deletions, replacements and swaps of neighbours
 /// (Damerau-Levenshtein in its optimal string alignment form). The allowed distance is a third of the length, and at
 /// least 1. If one name is a suffix of the other, like <c>window</c> and <c>challengeWindow</c>, the distance is at
-/// most 2.
+/// most 2. A suggestion never adds, drops or replaces a unit, because the value would stay valid at another scale.
 /// </remarks>
 public static class Suggestion
 {
@@ -14,6 +14,11 @@ public static class Suggestion
 
     /// <summary>Minimum length of a name that counts as a suffix of another.</summary>
     private const int MinSuffixLength = 4;
+
+    /// <summary>Shorter units are one edit from other units, as <c>mo</c> and <c>ms</c> are from <c>m</c>.</summary>
+    private const int MinUnitLength = 3;
+
+    private static readonly string[] UnitEndings = ["usd", "bps", "pct", "percent", "wei", "tokens"];
 
     /// <summary>Returns the nearest known name, or null if none is close enough. The first one wins a tie.</summary>
     public static string? FindNearest(string typed, IEnumerable<string> known)
@@ -40,7 +45,8 @@ public static class Suggestion
 
             var distance = Math.Min(Distance(folded, candidate), isSuffix ? 2 : int.MaxValue);
             // The names must share at least one letter, so one single-letter name never suggests another.
-            if (distance < bestDistance && distance < Math.Max(folded.Length, candidate.Length))
+            if (distance < bestDistance && distance < Math.Max(folded.Length, candidate.Length)
+                && !ChangesUnit(folded, candidate, distance))
             {
                 best = name;
                 bestDistance = distance;
@@ -53,6 +59,19 @@ public static class Suggestion
     /// <summary>Returns <c> (did you mean 'x'?)</c> for a message, or an empty string if no name is close.</summary>
     public static string Text(string typed, IEnumerable<string> known) =>
         FindNearest(typed, known) is { } name ? $" (did you mean '{name}'?)" : "";
+
+    /// <summary>Returns the suggestion for a unit symbol, which may only correct its spelling.</summary>
+    public static string UnitText(string typed, IEnumerable<string> known)
+    {
+        var parts = typed.Split('/');
+        bool IsSameUnit(string[] others) =>
+            others.Length == parts.Length && parts.Zip(others, IsSpellingOfUnit).All(isSame => isSame);
+
+        return Text(typed, known.Where(symbol => IsSameUnit(symbol.Split('/'))));
+    }
+
+    /// <summary>Returns whether two names differ by at most one edit, apart from case and separators.</summary>
+    internal static bool IsWithinOneEdit(string one, string other) => Distance(Normalise(one), Normalise(other)) <= 1;
 
     /// <summary>Computes the minimum number of edits and adjacent swaps that turn one text into the other.</summary>
     public static int Distance(string a, string b)
@@ -83,6 +102,28 @@ public static class Suggestion
         }
 
         return above[b.Length];
+    }
+
+    /// <remarks>A single edit can add a sign such as %, but can only misspell a word such as usd.</remarks>
+    private static bool ChangesUnit(string typed, string candidate, int distance)
+    {
+        bool EndsOnlyOne(string unit) =>
+            typed.EndsWith(unit, StringComparison.Ordinal) != candidate.EndsWith(unit, StringComparison.Ordinal);
+
+        return "%$".Any(sign => typed.Contains(sign) != candidate.Contains(sign))
+            || (distance > 1 && Array.Exists(UnitEndings, EndsOnlyOne));
+    }
+
+    /// <remarks>A letter at either end may be a multiple, as in kUSD, USDm and gwei.</remarks>
+    private static bool IsSpellingOfUnit(string typed, string unit)
+    {
+        if (Math.Min(typed.Length, unit.Length) < MinUnitLength)
+        {
+            return typed == unit;
+        }
+
+        return char.ToLowerInvariant(typed[0]) == char.ToLowerInvariant(unit[0])
+            && char.ToLowerInvariant(typed[^1]) == char.ToLowerInvariant(unit[^1]) && IsWithinOneEdit(typed, unit);
     }
 
     private static string Normalise(string name)

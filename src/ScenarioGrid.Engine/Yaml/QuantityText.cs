@@ -71,7 +71,7 @@ internal readonly record struct QuantityText(double Number, string Unit, int Uni
 
     /// <summary>Creates a <c>UNIT</c> error at the unit symbol, suggesting the nearest known symbol.</summary>
     public Fault UnknownUnit(IReadOnlyCollection<string> symbols) => Unit.Length > 0
-        ? new("UNIT", $"{Diagnostic.Quote(Unit)} is not a unit{Suggestion.Text(Unit, symbols)}", UnitOffset)
+        ? new("UNIT", $"{Diagnostic.Quote(Unit)} is not a unit{Suggestion.UnitText(Unit, symbols)}", UnitOffset)
         : new("UNIT", "a unit is missing", Math.Max(0, UnitOffset - 1));
 
     private static string Exponent(string rest, IReadOnlyCollection<string> symbols)

@@ -109,7 +109,7 @@ public sealed class ValueReader(DiagnosticBag problems)
             "" => "",
             var symbol when AllSymbols.Contains(symbol) => $", not {Diagnostic.Quote(symbol)}",
             var symbol => $"; {Diagnostic.Quote(symbol)} is not a unit"
-                + Suggestion.Text(symbol, unit.Suffixes.Select(a => a.Suffix)),
+                + Suggestion.UnitText(symbol, unit.Suffixes.Select(a => a.Suffix)),
         };
         problems.Add(scalar.File, scalar.Line,
             scalar.ColumnOf(Math.Min(quantity.UnitOffset, Math.Max(0, scalar.Text.Length - 1))), "UNIT",
@@ -151,8 +151,9 @@ public sealed class ValueReader(DiagnosticBag problems)
         if (unit.IsCompatibleWith(Fraction.Info) && parameter is { Low: >= 0, High: <= 1 } && value is > 1 and <= 100
             && !scalar.Text.Contains('%', StringComparison.Ordinal))
         {
-            problems.Add(scalar, "RANGE", string.Create(CultureInfo.InvariantCulture,
-                $"{parameter.Name} must be a fraction between 0 and 1 (did you mean {value / 100:0.00}?)"));
+            // No value is suggested, because a fee of 30 is more likely in basis points than in percent.
+            problems.Add(scalar, "RANGE",
+                $"{parameter.Name} must be a fraction between 0 and 1, or have the unit % or bps");
         }
         else if (parameter.IsInteger && value != Math.Round(value))
         {

@@ -24,6 +24,27 @@ public class SuggestionTests
     public void A_dissimilar_name_gets_no_suggestion(string typed) =>
         Assert.Null(Suggestion.FindNearest(typed, Known));
 
+    [Theory]
+    [InlineData("collateral", "collateralUsd", false)]
+    [InlineData("maintenance_margin_bps", "maintenanceMargin", false)]
+    [InlineData("threshold%", "threshold", false)]
+    [InlineData("amount_uds", "amount_usd", true)]
+    [InlineData("colaterall_usd", "collateralUsd", true)]
+    public void A_suggested_name_keeps_the_unit(string typed, string known, bool isSuggested) =>
+        Assert.Equal(isSuggested ? known : null, Suggestion.FindNearest(typed, [known]));
+
+    [Theory]
+    [InlineData("%/d", "/d", false)]
+    [InlineData("mo", "m", false)]
+    [InlineData("USD/w", "USD/d", false)]
+    [InlineData("kUSD", "USD", false)]
+    [InlineData("USDm", "USD", false)]
+    [InlineData("wei", "gwei", false)]
+    [InlineData("usd/d", "USD/d", true)]
+    [InlineData("blcks", "blocks", true)]
+    public void A_suggested_unit_keeps_the_scale(string typed, string known, bool isSuggested) =>
+        Assert.Equal(isSuggested, Suggestion.UnitText(typed, [known]).Length > 0);
+
     [Fact]
     public void A_name_that_is_a_suffix_is_preferred_to_one_with_several_edits() =>
         Assert.Equal("window", Suggestion.FindNearest("challengeWindow", ["challengeBond", "window", "fee"]));
