@@ -25,6 +25,6 @@ rows = draw([random.uniform(0, DAYS) for _ in range(10 * DAYS)], 1.4, calm_total
 for day, hours, value in RUSHES:
     rows += draw([day + random.uniform(0, hours / 24) for _ in range(int(value / 300e3))], 1, value)
 
-print("time,amount")
+print("time,amount_usd")
 for time, amount in sorted(rows):
     print(f"{START + datetime.timedelta(days=time):%Y-%m-%dT%H:%MZ},{amount:.0f}")

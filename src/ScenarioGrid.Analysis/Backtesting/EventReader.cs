@@ -26,9 +26,9 @@ public sealed class EventReader
     private static readonly FileColumn Time = new("time", "timestamp");
     private static readonly FileColumn Account = new("account", "user") { IsIdentifier = true };
     private static readonly FileColumn Collateral = new("collateral") { IsOptional = true };
-    private static readonly FileColumn Debt = new("debt");
+    private static readonly FileColumn Debt = new("debt") { IsInDollars = true };
     private static readonly FileColumn CollateralChange = new("collateralChange");
-    private static readonly FileColumn DebtChange = new("debtChange");
+    private static readonly FileColumn DebtChange = new("debtChange") { IsInDollars = true };
 
     private readonly string _folder;
     private readonly DiagnosticBag _problems;

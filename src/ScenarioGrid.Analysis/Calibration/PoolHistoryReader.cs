@@ -77,7 +77,7 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
 
         if (!file.Has(Price) && !file.Has(SqrtPrice) && !file.Has(Depth))
         {
-            file.Error(null, "MISSING_COLUMN", "the header lacks 'price'; give that or 'sqrtPriceX96'");
+            file.ReportMissing("the header lacks 'price'; give that or 'sqrtPriceX96'");
             return null;
         }
 

@@ -20,7 +20,7 @@ internal sealed class HeldTokensHavePricesAttribute : ConsistencyRuleAttribute
             if (counted.Contains(market.Name) && !market.IsStated(Spot) && !followsDollar)
             {
                 yield return ("holdings", $"it holds a number of {market.Name} tokens, but that market has only a "
-                    + $"default price; set {market.Name}.{Spot}, or give the holding in the column value");
+                    + $"default price; set {market.Name}.{Spot}, or give the holding in the column value_usd");
             }
         }
     }

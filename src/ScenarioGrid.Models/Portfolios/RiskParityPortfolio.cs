@@ -29,8 +29,8 @@ namespace ScenarioGrid.Models.Portfolios;
 /// </para>
 /// <para>
 /// Without holdings, the portfolio starts at its targets. With holdings, it starts with the tokens and the cash of that
-/// file, and first rebalances at the end of the first tick. The file has the columns asset, amount (in tokens) or value
-/// (in USD), and optionally target. Each asset has the name of a market, ignoring case, or the name cash. The targets
+/// file, and first rebalances at the end of the first tick. The file has the columns asset, amount (in tokens) or
+/// value_usd, and optionally target. Each asset has the name of a market, ignoring case, or the name cash. The targets
 /// become the parameters targets.ASSET, and must sum to 100 %.
 /// </para>
 /// <para>

@@ -53,7 +53,7 @@ internal sealed class InitCommand
 
     private readonly Option<string> _transfers = new("--transfers")
     {
-        Description = "Withdrawals for the template bridge to replay, with the columns time and amount in USD",
+        Description = "Withdrawals for the template bridge to replay, with the columns time and amount_usd",
         HelpName = "file",
     };
 

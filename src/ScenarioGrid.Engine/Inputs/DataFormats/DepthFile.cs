@@ -72,7 +72,7 @@ internal sealed class DepthFile(DataFileKeys keys, ColumnFile file)
         var hasSizes = file.Has(Sold) || file.Has(SoldUsd);
         if (!isBook && !(hasSizes && file.Has(Impact) && !BookColumns.Any(file.Has)))
         {
-            file.Error(null, "MISSING_COLUMN", "the header needs either within_bps and bids_quote for an order book, "
+            file.ReportMissing("the header needs either within_bps and bids_quote for an order book, "
                 + "or impact with sold or soldUsd for quotes, and no column of the other shape");
             return null;
         }

@@ -28,10 +28,12 @@ public sealed class DeskReader
     private const double MaxBasisPerYear = 0.3;
 
     private static readonly FileColumn Market = new("market", "instrument_name", "instrument", "symbol");
-    private static readonly FileColumn MarkPrice = new("markPrice") { IsOptional = true };
-    private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true };
+    private static readonly FileColumn MarkPrice = new("markPrice") { IsOptional = true, IsInDollars = true };
+    private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true, IsInDollars = true };
     private static readonly FileColumn MarginMode = new("marginMode") { IsOptional = true };
-    private static readonly FileColumn MaintenanceMargin = new("maintenanceMargin") { IsOptional = true };
+
+    private static readonly FileColumn MaintenanceMargin =
+        new("maintenanceMargin") { IsOptional = true, IsInDollars = true };
 
     private static readonly FileColumn[] Columns =
         [.. PositionCells.Columns, Market, MarkPrice, AccountValue, MarginMode, MaintenanceMargin];
@@ -107,7 +109,7 @@ public sealed class DeskReader
         reader._cells.CheckHeader(keys.Names.Advice);
         if (!file.Has(AccountValue))
         {
-            file.Error(null, "MISSING_COLUMN", "the header lacks 'accountValue', which exchanges report separately; "
+            file.ReportMissing("the header lacks 'accountValue', which exchanges report separately; "
                 + $"add the account's equity in dollars to every row. {keys.Names.Advice}");
         }
 

@@ -12,7 +12,7 @@ internal sealed class HoldingsReader
 
     private static readonly FileColumn Asset = new("asset", "symbol", "token");
     private static readonly FileColumn Amount = new("amount", "quantity", "balance") { IsOptional = true };
-    private static readonly FileColumn Value = new("value", "valueUsd") { IsOptional = true };
+    private static readonly FileColumn Value = new("value_usd") { IsOptional = true, BareHeader = "value" };
     private static readonly FileColumn Target = new("target", "targetWeight") { IsOptional = true };
 
     private readonly ColumnFile _file;
@@ -39,7 +39,7 @@ internal sealed class HoldingsReader
     {
         if (!_file.Has(Amount) && !_file.Has(Value))
         {
-            _file.Error(null, "MISSING_COLUMN", "the file needs the column amount (in tokens) or value (in USD)");
+            _file.ReportMissing("the file needs the column amount (in tokens) or value_usd", Value);
             return null;
         }
 
@@ -95,7 +95,7 @@ internal sealed class HoldingsReader
         if (_file.IsEmpty(Amount) == _file.IsEmpty(Value))
         {
             _file.Error(_file.Has(Amount) ? Amount : Value, "MISSING_VALUE",
-                "a row needs either an amount or a value, but not both; write 0 for an asset that is not held");
+                "a row needs either an amount or a value_usd, but not both; write 0 for an asset that is not held");
             return null;
         }
 

@@ -14,8 +14,8 @@ internal sealed class OptionQuoteFile
 
     private static readonly FileColumn AssetColumn = new("asset", "underlying") { IsOptional = true };
     private static readonly FileColumn Expiry = new("expiry", "expiration", "maturity");
-    private static readonly FileColumn Forward = new("forward");
-    private static readonly FileColumn Strike = new("strike");
+    private static readonly FileColumn Forward = new("forward") { IsInDollars = true };
+    private static readonly FileColumn Strike = new("strike") { IsInDollars = true };
     private static readonly FileColumn OptionType = new("type", "option_type") { IsOptional = true };
     private static readonly QuoteColumns Volatilities = new("iv", "iv_bid", "iv_ask");
     private static readonly QuoteColumns Prices = new("price", "bid", "ask");
@@ -74,12 +74,12 @@ internal sealed class OptionQuoteFile
         var hasVolatilities = Volatilities.AreIn(file) && !keys.Has(PriceUnit);
         if (!file.Has(RowSelection.TimeColumn) || !(hasPrices || hasVolatilities))
         {
-            file.Error(null, "MISSING_COLUMN", "the header needs time, and either implied volatilities (iv, or iv_bid "
+            file.ReportMissing("the header needs time, and either implied volatilities (iv, or iv_bid "
                 + "and iv_ask) or, with priceUnit, prices (type and price, or type, bid and ask)");
         }
         else if (!hasVolatilities && keys.Names.IsFromCommandLine)
         {
-            file.Error(null, "MISSING_COLUMN", "a command needs implied volatilities, so add iv, or iv_bid and iv_ask. "
+            file.ReportMissing("a command needs implied volatilities, so add iv, or iv_bid and iv_ask. "
                 + "Only a campaign can read prices, with the key priceUnit");
         }
         else if (!hasVolatilities)

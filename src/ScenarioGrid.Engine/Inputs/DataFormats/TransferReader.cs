@@ -17,13 +17,12 @@ public static class TransferReader
     private const double MinTime = 1_230_768_000;
 
     private static readonly FileColumn Time = new("time", "timestamp", "blockTime");
-    private static readonly FileColumn Amount = new("amount", "amountUsd", "valueUsd");
+    private static readonly FileColumn Amount = new("amount_usd", "valueUsd") { BareHeader = "amount" };
 
     /// <summary>Reads a file that a command names. Returns null after reporting an error.</summary>
     public static TransferRecord? Read(string path, DiagnosticBag problems)
     {
-        var names = new ColumnNames { Advice = "Give the file only the columns time and amount" };
-        using var file = ColumnFile.Open(path, path, [Time, Amount], problems, names, DataFileKeys.MaxRows);
+        using var file = ColumnFile.Open(path, path, [Time, Amount], problems, maxRows: DataFileKeys.MaxRows);
         return file is null ? null : ReadRows(file);
     }
 

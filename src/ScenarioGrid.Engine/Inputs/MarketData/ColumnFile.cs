@@ -27,6 +27,7 @@ public sealed class ColumnFile : IDisposable
     private readonly int _maxRows;
     private Stream? _stream;
     private IEnumerator<SourceRow>? _rows;
+    private FileHeader? _header;
     private IReadOnlyList<string> _headers = [];
     private Dictionary<FileColumn, int> _indices = [];
     private Lazy<NumberNotation> _notation = new(() => new(prefersPoint: true));
@@ -58,7 +59,7 @@ public sealed class ColumnFile : IDisposable
     /// <param name="path">The path of the file, which is read as Parquet if its name ends in <c>.parquet</c>.</param>
     /// <param name="name">The file's name in messages.</param>
     /// <param name="columns">All columns that the caller reads. Any other column causes a warning, or an error if it
-    /// resembles an optional column that the file lacks.</param>
+    /// is one edit from an optional column that the file lacks.</param>
     /// <param name="problems">The collector of errors and warnings.</param>
     /// <param name="names">The user's names for columns, if any.</param>
     /// <param name="maxRows">The largest accepted number of rows.</param>
@@ -206,6 +207,11 @@ public sealed class ColumnFile : IDisposable
         }
     }
 
+    /// <summary>Reports that the header lacks a column, and names the page that converts exports.</summary>
+    /// <param name="message">The problem and its remedy.</param>
+    /// <param name="columns">The missing columns, as far as they have a <see cref="FileColumn.BareHeader"/>.</param>
+    public void ReportMissing(string message, params FileColumn[] columns) => _header!.ReportMissing(message, columns);
+
     /// <summary>Reports an error that quotes a cell of the current row, and returns null.</summary>
     public double? Invalid(FileColumn column, string code, string advice)
     {
@@ -234,14 +240,15 @@ public sealed class ColumnFile : IDisposable
         if (!_rows.MoveNext())
         {
             var required = string.Join(',', columns.Where(column => !column.IsOptional).Select(column => column.Name));
-            _problems.Add(Name, 1, 1, "EMPTY_FILE", $"the file has no table; it needs a header such as {required}");
+            _problems.Add(Name, 1, 1, "EMPTY_FILE",
+                ConversionGuide.AppendTo($"the file has no table; it needs a header such as {required}"));
             return false;
         }
 
         _row = _rows.Current;
-        var header = new FileHeader(Name, _row, names, _problems);
-        _headers = header.Headers;
-        _indices = header.Match(columns) ?? [];
+        _header = new FileHeader(Name, _row, names, _problems);
+        _headers = _header.Headers;
+        _indices = _header.Match(columns) ?? [];
 
         if (source is CsvRows)
         {

@@ -88,7 +88,8 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
         var start = string.Concat(head.Take(reader.ReadBlock(head)).Where(character => !char.IsWhiteSpace(character)));
         var problem = start switch
         {
-            ['{', '"' or '}', ..] or ['[', '{' or '[' or '"' or ']', ..] => "it is JSON; convert it to CSV or Parquet",
+            ['{', '"' or '}', ..] or ['[', '{' or '[' or '"' or ']', ..] =>
+                ConversionGuide.AppendTo("it is JSON, and only CSV and Parquet are read"),
             ['P', 'K', '\u0003', ..] => "it is a zip archive or a workbook; extract it, or save it as CSV",
             ['\u001f', '\ufffd', ..] => "it is compressed with gzip; decompress it",
             ['P', 'A', 'R', '1', '\u0015', ..] => "it is Parquet; give it a name that ends in .parquet",

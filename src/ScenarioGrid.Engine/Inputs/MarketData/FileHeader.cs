@@ -11,6 +11,9 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
 {
     private const int MaxListed = 12;
 
+    /// <summary>Shorter names are one edit from unrelated ones, as <c>bid</c> is from <c>mid</c>.</summary>
+    private const int MinMisspeltLength = 4;
+
     private readonly string[] _headers = row.ToArray();
     private readonly Dictionary<FileColumn, int> _indices = [];
 
@@ -29,12 +32,16 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
         if (required.Count > 0)
         {
             var wanted = required.Select(column => names.Headers.GetValueOrDefault(column.Name, column.Name));
-            problems.Add(file, row.Number, 1, "MISSING_COLUMN",
-                $"the header lacks {List(wanted)}; it has {List(_headers)}. {names.Advice}".TrimEnd());
+            ReportMissing($"the header lacks {List(wanted)}; it has {List(_headers)}. {names.Advice}", required);
             return null;
         }
 
-        unread.RemoveAll(index => ReportIfMisspelt(index, missing));
+        ReportDollarsWithoutUnit(unread);
+
+        // A known header is no misspelling, even if another one was preferred to it.
+        var accepted = columns.SelectMany(column => column.Headers).ToList();
+        unread.RemoveAll(index =>
+            !accepted.Exists(header => AreEqual(header, _headers[index])) && ReportIfMisspelt(index, missing));
         if (unread.Count > 0)
         {
             var known = string.Join(", ", columns.Select(column => column.Name));
@@ -46,11 +53,46 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
         return problems.Count == errorsBefore ? _indices : null;
     }
 
+    /// <summary>Reports that the file lacks columns, and explains any header that was refused in their place.</summary>
+    /// <param name="message">The problem and its remedy.</param>
+    /// <param name="columns">The missing columns, as far as they have a <see cref="FileColumn.BareHeader"/>.</param>
+    public void ReportMissing(string message, IEnumerable<FileColumn> columns)
+    {
+        var position = 1;
+        foreach (var column in columns)
+        {
+            var bare = Array.FindIndex(_headers, header => IsBare(column, header));
+            if (bare >= 0 && !names.Headers.ContainsKey(column.Name))
+            {
+                position = bare + 1;
+                message = $"{message.TrimEnd('.', ' ')}. {Diagnostic.Quote(_headers[bare])} has no unit and may be "
+                    + $"tokens, so give the column of dollars the header '{column.Name}'";
+            }
+        }
+
+        problems.Add(file, row.Number, position, "MISSING_COLUMN", ConversionGuide.AppendTo(message));
+    }
+
     /// <summary>Returns whether two headers are equal apart from case, spaces and separators.</summary>
     public static bool AreEqual(string one, string other) =>
         Fold(one).Equals(Fold(other), StringComparison.OrdinalIgnoreCase);
 
     private static string Fold(string header) => string.Concat(header.Where(c => c is not (' ' or '-' or '_')));
+
+    private static bool IsBare(FileColumn column, string header) =>
+        column.BareHeader is { } bare && AreEqual(bare, header);
+
+    private static bool NamesUnit(string header) =>
+        header.EndsWith("usd", StringComparison.OrdinalIgnoreCase)
+        || header.EndsWith("tokens", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Returns whether a header is another one with dollars added, such as "Debt (USD)".</summary>
+    private static bool AddsDollars(string header, string other)
+    {
+        var letters = string.Concat(header.Replace("$", "usd", StringComparison.Ordinal).Where(char.IsLetterOrDigit));
+        string[] forms = [$"{other}Usd", $"{other}InUsd", $"{other}ValueUsd", $"{other}AmountUsd", $"usd{other}"];
+        return Array.Exists(forms, form => AreEqual(form, letters));
+    }
 
     private static string List(IEnumerable<string> headers)
     {
@@ -67,6 +109,12 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
         if (found.Count == 0)
         {
             return false;
+        }
+
+        // Beside collateralUsd, collateral is usually in tokens. Beside sizeInTokens, size is usually in dollars.
+        if (found.Exists(index => NamesUnit(_headers[index])))
+        {
+            found.RemoveAll(index => !NamesUnit(_headers[index]));
         }
 
         if (found.Count > 1)
@@ -92,14 +140,34 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
             return AreEqual(named, header);
         }
 
-        return column.Headers.Any(known => AreEqual(known, header)) && !IsIgnored(header)
-            && !names.Headers.Values.Any(taken => AreEqual(taken, header));
+        var isKnown = column.Headers.Any(known => AreEqual(known, header))
+            || (_headers.Length == 2 && IsBare(column, header));
+        return isKnown && !IsIgnored(header) && !names.Headers.Values.Any(taken => AreEqual(taken, header));
     }
 
-    /// <summary>Reports a header that resembles an optional column, whose values would otherwise be lost.</summary>
+    /// <summary>Reports each column that would be read as dollars while the file has its dollars elsewhere.</summary>
+    private void ReportDollarsWithoutUnit(List<int> unread)
+    {
+        foreach (var (column, index) in _indices)
+        {
+            var dollars = unread.FindIndex(other => AddsDollars(_headers[other], _headers[index]));
+            if (dollars >= 0 && column.IsInDollars && !names.Headers.ContainsKey(column.Name))
+            {
+                var header = Diagnostic.Quote(_headers[index]);
+                var message = $"{header} must be in dollars, but beside {Diagnostic.Quote(_headers[unread[dollars]])} "
+                    + $"it may be tokens; keep only the column of dollars, under the header {header}. {names.Advice}";
+                problems.Add(file, row.Number, index + 1, "AMBIGUOUS_UNIT", ConversionGuide.AppendTo(message));
+                unread.RemoveAt(dollars);
+            }
+        }
+    }
+
+    /// <summary>Reports a header one edit from an optional column, whose values would otherwise be lost.</summary>
     private bool ReportIfMisspelt(int index, List<FileColumn> missing)
     {
-        var suggestion = Suggestion.Text(_headers[index], missing.Select(column => column.Name));
+        var near = missing.Select(column => column.Name)
+            .Where(name => name.Length >= MinMisspeltLength && Suggestion.IsWithinOneEdit(Fold(_headers[index]), name));
+        var suggestion = Suggestion.Text(_headers[index], near);
         if (suggestion.Length > 0)
         {
             problems.Add(file, row.Number, index + 1, "UNKNOWN_COLUMN",

@@ -17,7 +17,7 @@ internal sealed partial class PriceColumns
     ];
 
     private static readonly string[] CloseNames =
-        ["close", "closeprice", "priceclose", "closelast", "c", "last", "price", "priceusd", "adjclose"];
+        ["close", "closeprice", "priceclose", "closelast", "c", "last", "priceusd", "price", "adjclose"];
 
     private static readonly string[] OpenNames = ["open", "openprice", "priceopen", "o"];
     private static readonly string[] HighNames = ["high", "highprice", "pricehigh", "h"];
@@ -137,7 +137,8 @@ internal sealed partial class PriceColumns
         }
         else if (_tickers is null && Symbol is null)
         {
-            throw Error("it has no symbol column; remove the option symbol, or name a column with the option close");
+            throw MissingColumn(
+                "it has no symbol column; remove the option symbol, or name a column with the option close");
         }
         else if (_tickers?.Contains(symbol, StringComparer.OrdinalIgnoreCase) == false)
         {
@@ -193,13 +194,13 @@ internal sealed partial class PriceColumns
             || _names.Where((_, column) => column != _time && IsSelected(column)).Any(LooksLikeRange);
         if (hasRange)
         {
-            throw Error("only some of the columns open, high, low and close are recognised; name all four with the "
-                + $"options of those names, or use the option close to read closes alone{ListColumns()}");
+            throw MissingColumn("only some of the columns open, high, low and close are recognised; name all four with "
+                + $"the options of those names, or use the option close to read closes alone{ListColumns()}");
         }
 
         return close is not null
             ? [close.Value]
-            : throw Error($"no column is called close or price; name one with the option close{ListColumns()}");
+            : throw MissingColumn($"no column is called close or price; name one with the option close{ListColumns()}");
     }
 
     /// <summary>Returns the currency that ends the names of the open, the high and the low, as in "Low (USD)". The
@@ -234,8 +235,8 @@ internal sealed partial class PriceColumns
         var isNumber = int.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
         return isNumber && number >= 1 && number <= Count
             ? number - 1
-            : throw Error($"it has no column '{name}'; set the option {option} to a column's name or to a number "
-                + $"from 1 to {Count}{ListColumns()}");
+            : throw MissingColumn($"it has no column '{name}'; set the option {option} to a column's name or to a "
+                + $"number from 1 to {Count}{ListColumns()}");
     }
 
     private int? FindSingle(string option, Func<string, bool> matches)
@@ -261,6 +262,8 @@ internal sealed partial class PriceColumns
     }
 
     private PriceFileException Error(string message) => new($"{_file}: {message}");
+
+    private PriceFileException MissingColumn(string message) => Error(ConversionGuide.AppendTo(message));
 
     [GeneratedRegex(@"^\d\d?:\d\d")]
     private static partial Regex Clock();

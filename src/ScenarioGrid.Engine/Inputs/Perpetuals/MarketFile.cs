@@ -15,14 +15,16 @@ public sealed class MarketFile
     private const int MaxMarkets = 5000;
 
     private static readonly FileColumn Market = new("market", "coin", "symbol");
+
     private static readonly FileColumn TierStart =
-        new("tierStart", "lowerBound", "notionalFloor", "minNotional") { IsOptional = true };
+        new("tierStart", "lowerBound", "notionalFloor", "minNotional") { IsOptional = true, IsInDollars = true };
+
     private static readonly FileColumn InitialMargin = new("initialMargin") { IsOptional = true };
     private static readonly FileColumn MaxLeverage = new("maxLeverage") { IsOptional = true };
     private static readonly FileColumn MaintenanceMargin =
         new("maintenanceMargin", "maintMarginRatio", "maintenanceMarginRate");
     private static readonly FileColumn Follows = new("follows") { IsOptional = true };
-    private static readonly FileColumn Cap = new("openInterestCap") { IsOptional = true };
+    private static readonly FileColumn Cap = new("openInterestCap") { IsOptional = true, IsInDollars = true };
     private static readonly FileColumn[] Columns =
         [Market, TierStart, InitialMargin, MaxLeverage, MaintenanceMargin, Follows, Cap];
 
@@ -60,7 +62,7 @@ public sealed class MarketFile
         using var file = ColumnFile.Open(path, name, Columns, problems, names);
         if (file is not null && !file.Has(InitialMargin) && !file.Has(MaxLeverage))
         {
-            file.Error(null, "MISSING_COLUMN", $"the header lacks 'initialMargin' or 'maxLeverage'. {names.Advice}");
+            file.ReportMissing($"the header lacks 'initialMargin' or 'maxLeverage'. {names.Advice}");
         }
 
         if (file is null || file.HasErrors)

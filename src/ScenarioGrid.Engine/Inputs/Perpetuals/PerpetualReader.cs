@@ -9,14 +9,21 @@ internal sealed class PerpetualReader
 {
     private static readonly FileColumn Market =
         new("market", "coin", "symbol", "instrumentName") { IsOptional = true };
-    private static readonly FileColumn EntryPrice = new("entryPrice", "entryPx", "averagePrice");
-    private static readonly FileColumn MarkPrice = new("markPrice", "markPx") { IsOptional = true };
-    private static readonly FileColumn Collateral = new("collateral", "collateralUsd", "margin") { IsOptional = true };
-    private static readonly FileColumn Equity = new("equity", "marginUsed") { IsOptional = true };
-    private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true };
+    private static readonly FileColumn EntryPrice = new("entryPrice", "entryPx", "averagePrice") { IsInDollars = true };
+    private static readonly FileColumn MarkPrice = new("markPrice", "markPx") { IsOptional = true, IsInDollars = true };
+
+    private static readonly FileColumn Collateral =
+        new("collateral", "collateralUsd", "margin") { IsOptional = true, IsInDollars = true };
+
+    private static readonly FileColumn Equity = new("equity", "marginUsed") { IsOptional = true, IsInDollars = true };
+    private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true, IsInDollars = true };
     private static readonly FileColumn MarginMode = new("marginMode", "leverageType") { IsOptional = true };
-    private static readonly FileColumn Profit = new("unrealizedPnl", "unrealisedPnl") { IsOptional = true };
-    private static readonly FileColumn Liquidation = new("liquidationPrice", "liquidationPx") { IsOptional = true };
+
+    private static readonly FileColumn Profit =
+        new("unrealizedPnl", "unrealisedPnl") { IsOptional = true, IsInDollars = true };
+
+    private static readonly FileColumn Liquidation =
+        new("liquidationPrice", "liquidationPx") { IsOptional = true, IsInDollars = true };
 
     private static readonly FileColumn[] Columns =
     [
@@ -78,14 +85,14 @@ internal sealed class PerpetualReader
         _cells.CheckHeader(_options.Columns.Advice);
         if (!_file.Has(Collateral) && !_file.Has(Equity) && !_file.Has(AccountValue) && !DerivesEquity)
         {
-            _file.Error(null, "MISSING_COLUMN", "the header lacks 'collateral' (before unrealised profit), 'equity' "
+            _file.ReportMissing("the header lacks 'collateral' (before unrealised profit), 'equity' "
                 + "(after it) or 'accountValue' (cross margin). " + _options.Columns.Advice);
         }
 
         if (!_file.Has(MarkPrice) && !_file.Has(PositionCells.Notional) && _options.MarkPrice is null)
         {
-            _file.Error(null, "MISSING_PRICE", "the header lacks 'markPrice' or 'notional'; add one, or give the price "
-                + "at the time of the file under positions, as in markPrice: 2000 USD");
+            _file.Error(null, "MISSING_PRICE", ConversionGuide.AppendTo("the header lacks 'markPrice' or 'notional'; "
+                + "add one, or give the price at the time of the file under positions, as in markPrice: 2000 USD"));
         }
 
         if (_file.Has(MarkPrice) && _options.MarkPrice is not null)
@@ -95,12 +102,12 @@ internal sealed class PerpetualReader
 
         if (!_file.Has(Market) && _options.Markets is not null)
         {
-            _file.Error(null, "MISSING_COLUMN", "the header lacks 'market', which connects a position to its tiers. "
+            _file.ReportMissing("the header lacks 'market', which connects a position to its tiers. "
                 + _options.Columns.Advice);
         }
         else if (!_file.Has(Market) && _options.Market is not null)
         {
-            _file.Error(null, "MISSING_COLUMN", "the campaign selects a market, but the header lacks 'market'; remove "
+            _file.ReportMissing("the campaign selects a market, but the header lacks 'market'; remove "
                 + "the key market if the file has only one");
         }
     }

@@ -49,7 +49,8 @@ internal sealed class PositionCells(ColumnFile file)
 
     public static FileColumn Size { get; } = new("size", "szi", "sizeInTokens", "positionAmt") { IsOptional = true };
 
-    public static FileColumn Notional { get; } = new("notional", "positionValue") { IsOptional = true };
+    public static FileColumn Notional { get; } =
+        new("notional", "positionValue") { IsOptional = true, IsInDollars = true };
 
     /// <summary>The columns that this reader uses.</summary>
     public static IReadOnlyList<FileColumn> Columns { get; } =
@@ -63,7 +64,7 @@ internal sealed class PositionCells(ColumnFile file)
     {
         if (!file.Has(Size) && !file.Has(Contracts) && !file.Has(SizeCurrency))
         {
-            file.Error(null, "MISSING_COLUMN", $"the header lacks 'size', or 'contracts' and 'contractSize'. {advice}");
+            file.ReportMissing($"the header lacks 'size', or 'contracts' and 'contractSize'. {advice}");
         }
     }
 

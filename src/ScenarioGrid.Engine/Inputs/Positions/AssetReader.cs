@@ -14,7 +14,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     private const double MaxPrice = 1e7;
 
     private static readonly FileColumn Asset = new("asset", "symbol");
-    private static readonly FileColumn Price = new("price", "priceUsd");
+    private static readonly FileColumn Price = new("price", "priceUsd") { IsInDollars = true };
     private static readonly FileColumn Threshold = new("threshold", "liquidationThreshold");
     private static readonly FileColumn Bonus = new("bonus", "liquidationBonus");
     private static readonly FileColumn Follows = new("follows");
@@ -62,7 +62,7 @@ internal sealed class AssetReader(ColumnFile file, PositionFileOptions options, 
     {
         if (options.Units == AmountUnits.Base && !file.Has(Decimals))
         {
-            file.Error(null, "MISSING_COLUMN", $"{options.FormatUnits("base")} needs the column 'decimals'");
+            file.ReportMissing($"{options.FormatUnits("base")} needs the column 'decimals'");
             return null;
         }
 

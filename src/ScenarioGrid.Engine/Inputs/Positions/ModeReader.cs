@@ -13,8 +13,10 @@ internal sealed class ModeReader(ColumnFile file, AssetList assets)
     private static readonly FileColumn LoanToValue = new("ltv", "loanToValue");
     private static readonly FileColumn Threshold = new("threshold", "liquidationThreshold");
     private static readonly FileColumn Bonus = new("bonus", "liquidationBonus");
-    private static readonly FileColumn Debt = new("debt") { IsOptional = true };
-    private static readonly FileColumn DebtCap = new("debtCap", "debtCeiling") { IsOptional = true };
+    private static readonly FileColumn Debt = new("debt") { IsOptional = true, IsInDollars = true };
+
+    private static readonly FileColumn DebtCap =
+        new("debtCap", "debtCeiling") { IsOptional = true, IsInDollars = true };
 
     private readonly List<BookMode> _modes = [];
 

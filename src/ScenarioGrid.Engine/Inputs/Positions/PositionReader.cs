@@ -60,9 +60,17 @@ internal sealed class PositionReader(
         }
 
         var found = present.Count == 0 ? "none of them" : string.Join(", ", present.Select(column => column.Name));
-        file.Error(null, present.Count > 2 ? "AMBIGUOUS_LAYOUT" : "MISSING_COLUMN",
-            $"the header needs either 'supplied' and 'borrowed', or 'side' and 'amount'; it has {found}. "
-                + options.PositionHeaders.Advice);
+        var message = $"the header needs either 'supplied' and 'borrowed', or 'side' and 'amount'; it has {found}. "
+            + options.PositionHeaders.Advice;
+        if (present.Count > 2)
+        {
+            file.Error(null, "AMBIGUOUS_LAYOUT", message);
+        }
+        else
+        {
+            file.ReportMissing(message);
+        }
+
         return false;
     }
 

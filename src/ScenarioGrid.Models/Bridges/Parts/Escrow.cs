@@ -42,7 +42,7 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     [Bounds(0, 1)] public Quantity<Fraction> LargeShare { get; init; } = new(0.2);
 
     /// <summary>
-    /// File of recorded withdrawals, with the columns time and amount in USD, which replace the synthetic ones. It sets
+    /// File of recorded withdrawals, with the columns time and amount_usd, which replace the synthetic ones. It sets
     /// the defaults of outflow, inflow and transferSize. Another outflow scales its amounts.
     /// </summary>
     public TransferRecord? Transfers { get; init; }
