@@ -23,9 +23,7 @@ internal sealed class MarkdownReport : ReportFormat
         List<string> paragraphs = [$"## {Escape(screen.Title)}", Escape(summary.Description), Opening];
         paragraphs.Add(Format([new("Campaign", [summary.Campaign, screen.Scope]), .. screen.Scenario]));
         paragraphs.AddRange(SummaryTables.Limits(screen).Tables.Select(Format));
-        var limits = summary.Findings.Select(finding => finding.MissingLimit).OfType<string>().Distinct();
-        LabelledRow next = new("Next", screen.Next is { Advice.Length: > 0 } step ? [step.Advice] : []);
-        paragraphs.Add(Format([.. screen.Findings, new("Missing limits", [.. limits]), next, screen.Checks]));
+        paragraphs.Add(Format([.. screen.Findings, screen.Checks]));
         paragraphs.AddRange(evidence.Exposure().Concat(evidence.Specification()).SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
         paragraphs.AddRange(evidence.Appendix(summary).SelectMany(Format));

@@ -36,8 +36,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
 
     /// <summary>Bad debt borne by profitable traders through auto-deleveraging (ADL) at the bankruptcy price.</summary>
     [CreditLoss]
-    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "shortfallShare", "haircut", "adlNotional",
-        "linked.unpaid")]
+    [BorneBy("deleveraged traders", "badDebt", "peakBadDebt", "adlNotional", "linked.unpaid")]
     [Peak(nameof(PeakAdlLoss))]
     [Loss(CountsAsLoss = false)] [DisplayName("loss by deleveraging")]
     [Bounds(0)] public Lane<Usd> AdlLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -46,8 +45,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
     public Lane<Usd> PeakAdlLoss { get; } = Lane.Output<Usd>();
 
     /// <summary>Bad debt deducted pro rata from all profitable traders, apart from their adlLoss.</summary>
-    [BorneBy("profitable traders", "badDebt", "peakBadDebt", "shortfallShare", "haircut",
-        "linked.unpaid")]
+    [BorneBy("profitable traders", "badDebt", "peakBadDebt", "linked.unpaid")]
     [Peak(nameof(PeakSocialisedLoss))] [CreditLoss]
     [Loss(CountsAsLoss = false)] [Bounds(0)]
     public Lane<Usd> SocialisedLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
@@ -59,8 +57,7 @@ public sealed class LossAllocation(Accounts accounts) : Part
     /// Bad debt that remains after all other loss absorbers. It is borne by the counterparties that took over
     /// liquidated positions.
     /// </summary>
-    [BorneBy("the counterparties of liquidations", "badDebt", "peakBadDebt", "shortfallShare", "haircut",
-        "linked.unpaid")]
+    [BorneBy("the counterparties of liquidations", "badDebt", "peakBadDebt", "linked.unpaid")]
     [Cumulative] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Usd> UnpaidLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 

@@ -112,7 +112,7 @@ public sealed class SlotLimitTests
                 custodian: {kind: custodian, market: eth, verifyingShare: 0 %, leakRate: 0 /yr}
                 token: {kind: peg-market, bridge: {{declared}} }
             {{choice}}
-            limits: [token.bridge.knownBacking.p50 > 95 %]
+            limits: [token.bridge.knownBacking.p50 > 95 %, custodian.reserveShortfall.p50 < 10B USD]
             """);
 
         Assert.Equal(expected, GetReason(campaign));
