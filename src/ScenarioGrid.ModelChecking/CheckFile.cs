@@ -1,5 +1,6 @@
 using System.Numerics;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Formulas;
 using ScenarioGrid.Engine.Yaml;
 using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.ModelChecking.Term>;
 

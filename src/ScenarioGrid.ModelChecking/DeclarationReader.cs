@@ -1,4 +1,5 @@
 using System.Numerics;
+using ScenarioGrid.Engine.Formulas;
 using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.ModelChecking;

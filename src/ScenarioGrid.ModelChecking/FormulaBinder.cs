@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Numerics;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Formulas;
 using Scope = System.Collections.Immutable.ImmutableDictionary<string, ScenarioGrid.ModelChecking.Term>;
 
 namespace ScenarioGrid.ModelChecking;
@@ -141,7 +142,7 @@ internal sealed class FormulaBinder
 
     private static Term BindLiteral(Syntax syntax) => syntax.Text is "true" or "false"
         ? Term.Boolean(syntax.Text == "true")
-        : Term.Number(syntax.Number ?? throw ValueTooLarge(syntax));
+        : Term.Number(CheckConstants.ParseInteger(syntax.Text) ?? throw ValueTooLarge(syntax));
 
     private Term BindName(Syntax syntax, Scope scope)
     {

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Formulas;
+
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Size limits of a model.</summary>
@@ -17,7 +19,7 @@ internal static class ModelLimits
     public const int MaxExpansionSteps = 1 << 20;
 
     /// <summary>Nesting depth of a formula, before and after expansion.</summary>
-    public const int MaxDepth = 200;
+    public const int MaxDepth = FormulaParser.MaxDepth;
 
     /// <summary>Combinations of parameter values of all actions.</summary>
     public const int MaxActionInstances = 10_000;

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Formulas;
+
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Formulas;
+
 namespace ScenarioGrid.ModelChecking;
 
 /// <summary>Proves that formulas and actions are invariant under permutations of symmetric arrays.</summary>

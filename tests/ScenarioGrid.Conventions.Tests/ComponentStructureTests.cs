@@ -40,6 +40,7 @@ public class ComponentStructureTests
     [Fact]
     public void Components_leave_the_loop_over_paths_to_the_kernel() => Violations.AssertNone(
         from component in Components
+        where component != typeof(Models.Rules.Rule) // An interpreter decodes each instruction once for all paths.
         from name in new[] { nameof(Component.Start), nameof(Component.Step) }
         where component.GetMethod(name, DeclaredMembers, [typeof(Tick).MakeByRefType()]) is { IsVirtual: true }
         select $"{component.Name}: override {name}(in Tick tick, int i)");

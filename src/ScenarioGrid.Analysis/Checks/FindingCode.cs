@@ -116,6 +116,10 @@ public enum FindingCode
     /// </remarks>
     LossNotLimited,
 
+    /// <summary>A case ends in an error when it is continued, as when a rule's loss exceeds its exposure.</summary>
+    /// <remarks>Subject: the error. Parent: the stress case, if any. Figures: <c>horizon</c>.</remarks>
+    LaterError,
+
     /// <summary>
     /// The passing configurations differ on this objective, but too few paths determine it, so the choice does not rest
     /// on it. Raise <c>paths</c>.
@@ -415,6 +419,20 @@ public enum FindingCode
 
     /// <summary>Every path replays the same price history.</summary>
     OneHistory,
+
+    /// <summary>Some figures come from formulas in the campaign file, which no reference case has validated.</summary>
+    /// <remarks>
+    /// Subject: the rule. Figures: <c>wait</c>, the seconds for which it was followed after the horizon.
+    /// </remarks>
+    OwnFormulas,
+
+    /// <summary>The steps of the rules are so short that they were followed for less than a year.</summary>
+    /// <remarks>Figures: <c>wait</c>.</remarks>
+    ShortRuleWait,
+
+    /// <summary>A limited figure of a rule also worsens without stress. That part is judged at the horizon.</summary>
+    /// <remarks>Subject: the measure.</remarks>
+    RuleAccrues,
 
     /// <summary>The simulation merges similar accounts.</summary>
     AccountsMerged,

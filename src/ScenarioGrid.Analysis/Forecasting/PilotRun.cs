@@ -30,6 +30,7 @@ internal sealed class PilotRun
     private readonly ScenarioPlan _plan;
     private readonly Instance[] _instances;
     private readonly List<CellResult> _results = [];
+    private long _chunk = 1;
 
     /// <summary>Warms up the code of a campaign and runs the cells.</summary>
     public PilotRun(Campaign campaign)
@@ -54,8 +55,14 @@ internal sealed class PilotRun
 
     private static double CpuSeconds => Environment.CpuUsage.TotalTime.TotalSeconds;
 
-    private static void Advance(CellRunner runner, ScenarioPlan plan) =>
-        runner.Advance(CellRunner.GetTimeSliceSize(plan) / 64);
+    /// <summary>Simulates a little. Chunks start small, because a tick of a large book or rule can take long.</summary>
+    private void Advance(CellRunner runner)
+    {
+        var start = CpuSeconds;
+        runner.Advance(_chunk);
+        var isQuick = CpuSeconds - start < QuietSeconds;
+        _chunk = isQuick ? Math.Clamp(CellRunner.GetTimeSliceSize(_plan) / 64, 1, 2 * _chunk) : _chunk;
+    }
 
     private long SelectCell(int position) => (long)((0.5 + position * GoldenStep) % 1 * _plan.Cells.Count);
 
@@ -76,7 +83,7 @@ internal sealed class PilotRun
                 runner = new CellRunner(_plan, _instances, [SelectCell(0)]);
             }
 
-            Advance(runner, _plan);
+            Advance(runner);
             if (JitInfo.GetCompiledMethodCount() > methods + MaxQuietMethods)
             {
                 methods = JitInfo.GetCompiledMethodCount();
@@ -97,7 +104,7 @@ internal sealed class PilotRun
             var runner = new CellRunner(_plan, _instances, [cell]);
             while (!runner.IsDone && CpuSeconds - start < MaxSeconds)
             {
-                Advance(runner, _plan);
+                Advance(runner);
             }
 
             pathTicks += runner.PathTicks;

@@ -64,7 +64,10 @@ internal static class LossCoverage
 
         var owner = campaign.Instances[loss.Instance];
         var other = campaign.Instances[limited.Instance];
-        return covering.Contains("linked." + limited.Port.Name) && (Uses(other, owner) || Uses(owner, other));
+
+        // The name of a rule's value promises nothing.
+        return other.Kind.Program is null && covering.Contains("linked." + limited.Port.Name)
+            && (Uses(other, owner) || Uses(owner, other));
     }
 
     private static bool Uses(InstanceSpec user, InstanceSpec used) =>

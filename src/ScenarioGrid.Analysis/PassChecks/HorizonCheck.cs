@@ -16,6 +16,9 @@ internal sealed class HorizonCheck : IPassCheck
     /// <summary>The paths of the tightest cases if their stresses have ended (assumed).</summary>
     private const int FinishedPaths = 2 * CellInspector.ScreeningPaths;
 
+    /// <summary>The paths on which rules are followed for longest (assumed).</summary>
+    private const int RulePaths = 8;
+
     /// <summary>The share of a limit's headroom that a wait must use for a longer one to be tried (assumed).</summary>
     private const double BacklogShare = 0.02;
 
@@ -126,8 +129,74 @@ internal sealed class HorizonCheck : IPassCheck
         }
     }
 
+    /// <summary>
+    /// Returns true if the paths of a trial breach a limit only after the horizon, or end in an error.
+    /// </summary>
+    private static bool ShowsBreach(HorizonTrial trial) => trial.Measure() is not { } changes
+        || changes.Exists(change => change is { UsedHeadroom: > 0, After.Margin: < -1e-6 });
+
+    /// <summary>Returns about the shortest wait that shows what a trial shows.</summary>
+    private static HorizonTrial FindFirstBreach(HorizonTrial breaching)
+    {
+        const double Precision = 1.05;
+        var safeTicks = 1.0;
+        while (breaching.WaitedTicks > Math.Max(Precision * safeTicks, safeTicks + 1))
+        {
+            var middle = breaching.WaitFor(Math.Ceiling(Math.Sqrt(safeTicks * breaching.WaitedTicks)));
+            if (ShowsBreach(middle))
+            {
+                breaching = middle;
+            }
+            else
+            {
+                safeTicks = middle.WaitedTicks;
+            }
+        }
+
+        return breaching;
+    }
+
+    /// <summary>Follows the rules of a case on a few paths. Returns the first later breach or error, or null.</summary>
+    /// <remarks>No declaration says when a rule's losses occur, so their time has to be searched.</remarks>
+    private CaseCheck? FollowRules(HorizonTrial trial)
+    {
+        var campaign = trial.Inspector.Campaign;
+        if (campaign.Instances.All(instance => instance.Kind.Program is null))
+        {
+            return null;
+        }
+
+        var longest = trial with
+        {
+            Paths = RulePaths,
+            Continuation = trial.Case.Tactic is null
+                ? Continuation.CreateLongest(campaign, trial.Case.Request)
+                : trial.Continuation,
+        };
+        if (!ShowsBreach(longest))
+        {
+            return null;
+        }
+
+        // A few paths can breach by chance, and sooner than the others.
+        var full = FindFirstBreach(longest) with { Paths = trial.Case.Request.Paths };
+        var result = Judge(full, full.RoundedHorizon);
+        while (result.Outcome == CaseOutcome.Holds && full.WaitedTicks < longest.WaitedTicks)
+        {
+            full = full.WaitFor(Math.Min(WaitGrowth * full.WaitedTicks, longest.WaitedTicks));
+            result = Judge(full, full.RoundedHorizon);
+        }
+
+        return result.Outcome == CaseOutcome.Holds ? null : result;
+    }
+
     private CaseCheck Examine(HorizonTrial trial, double neededHorizon)
     {
+        if (FollowRules(trial) is { } drained)
+        {
+            return drained;
+        }
+
         trial = WaitForBacklog(trial);
         var atEnd = Judge(trial, neededHorizon);
         if (atEnd.Outcome != CaseOutcome.Holds)
@@ -161,7 +230,8 @@ internal sealed class HorizonCheck : IPassCheck
 
         if (changes is null)
         {
-            return CellInspector.ReportError(required, Check);
+            var fault = new Finding(FindingCode.LaterError, FindingSeverity.Error) { Subject = trial.FindError() };
+            return required.Withhold(Check, CaseOutcome.NotTested, fault.With("horizon", trial.Continuation.Horizon));
         }
 
         if (changes.Find(change => change.Breaches) is { } breach && !trial.IsRefusedByAttacker())

@@ -15,6 +15,9 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// </remarks>
 internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, Continuation Continuation, int Paths)
 {
+    /// <summary>The factor by which a running cost may speed up, as with compound interest (assumed).</summary>
+    private const double MaxSpeedUp = 2;
+
     /// <summary>The case at the horizon, and at the end of the continuation.</summary>
     public CaseRequest[] Requests => [Stated, Stated with { Continuation = Continuation }];
 
@@ -24,6 +27,11 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     /// <summary>The number of base ticks beyond the horizon.</summary>
     public double WaitedTicks => Math.Round((Continuation.Horizon - Campaign.Grid.Horizon) / Campaign.Grid.BaseTick);
 
+    /// <summary>The end of the continuation, rounded up to whole hours if the tick allows that.</summary>
+    public double RoundedHorizon => TimeSpan.SecondsPerHour % Campaign.Grid.BaseTick == 0
+        ? Math.Ceiling(Continuation.Horizon / TimeSpan.SecondsPerHour) * TimeSpan.SecondsPerHour
+        : Continuation.Horizon;
+
     private Campaign Campaign => Inspector.Campaign;
 
     private CaseRequest Stated => Inspector.CreateRequest(Case, Paths);
@@ -31,11 +39,15 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     private IEnumerable<int> Limits => Enumerable.Range(0, Campaign.Limits.Count);
 
     /// <summary>Returns the trial with a multiple of the time beyond the horizon, rounded down to base ticks.</summary>
-    public HorizonTrial MultiplyWait(double factor)
-    {
-        var end = Campaign.Grid.Horizon + Math.Floor(factor * WaitedTicks) * Campaign.Grid.BaseTick;
-        return this with { Continuation = Continuation with { Horizon = end } };
-    }
+    public HorizonTrial MultiplyWait(double factor) => WaitFor(Math.Floor(factor * WaitedTicks));
+
+    /// <summary>Returns the trial with a number of base ticks beyond the horizon.</summary>
+    public HorizonTrial WaitFor(double ticks) =>
+        this with { Continuation =
+            Continuation with { Horizon = Campaign.Grid.Horizon + ticks * Campaign.Grid.BaseTick } };
+
+    /// <summary>Returns the error with which the continued case ends, or null.</summary>
+    public string? FindError() => Inspector.Run(Requests)[^1].Error;
 
     /// <summary>Returns true if a limit includes a bounded loss, and also grows in the control.</summary>
     public bool MayLoseToChance(List<LaterChange> changes)
@@ -68,7 +80,8 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         }
 
         var control = Run(GetControlRequests());
-        return [.. Limits.Select(limit => control is not null && NeedsControl(limit, stressed)
+        return [.. Limits.Select(limit =>
+            control is not null && NeedsControl(limit, stressed) && !IsDrained(limit, control)
             ? CompareWithControl(limit, stressed, control)
             : Compare(limit, stressed))];
     }
@@ -101,6 +114,20 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     /// <remarks>In a sum, an income can offset a later loss, so that the figure does not move.</remarks>
     private bool NeedsControl(int limit, ResultPair stressed) =>
         !GetTerms(limit).All(IsCreditLoss) && (IsSum(limit) || Compare(limit, stressed).Moves);
+
+    /// <summary>
+    /// Returns true if a rule's loss outgrows its pace so far on every path, without stress or chance.
+    /// </summary>
+    /// <remarks>That is a reserve which runs out, and no running cost.</remarks>
+    private bool IsDrained(int limit, ResultPair control)
+    {
+        bool IsCertainLoss(MeasureSpec term) =>
+            term.Port.IsLoss && Campaign.Instances[term.Instance].Kind.Program is { HasRandomEvents: false };
+        var growth = MaxSpeedUp * Continuation.Horizon / Campaign.Grid.Horizon;
+        var paths = control.Before.PathValues[limit].Zip(control.After.PathValues[limit]);
+        return GetTerms(limit).Any(term => IsCertainLoss(Campaign.Measures[term]))
+            && paths.All(losses => losses.Second > growth * Math.Abs(losses.First));
+    }
 
     private LaterChange Compare(int limit, ResultPair pair) =>
         Compare(limit, GetEstimate(limit, pair.Before), GetEstimate(limit, pair.After));

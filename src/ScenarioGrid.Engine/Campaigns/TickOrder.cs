@@ -4,8 +4,9 @@ namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The order in which the instances of a scenario quote and step within a tick.</summary>
 /// <remarks>
-/// Instances step stage by stage. Markets, oracles and quoting protocols are ordered by their inputs within their
-/// stage, so that a chain of derived prices has no lag. See <see cref="QuotingComponent"/> for the order of quotes.
+/// Instances step stage by stage. Markets, oracles, rules and quoting protocols are ordered by their inputs
+/// within their stage, so that a chain of derived prices has no lag. See <see cref="QuotingComponent"/> for the order
+/// of quotes.
 /// </remarks>
 internal sealed class TickOrder
 {
@@ -53,7 +54,7 @@ internal sealed class TickOrder
             .. GetQuotes(PhaseAction.Quote, Stage.Protocol, Stage.Protocol),
             .. AddClaims([.. GetSteps(Stage.Protocol, Stage.Venue)], depth),
             .. isCloseRead ? GetQuotes(PhaseAction.QuoteClose, Stage.Balancer, Stage.Route) : [],
-            .. GetSteps(Stage.Defence, Stage.Defence),
+            .. GetSteps(Stage.Defence, Stage.Rule),
         ];
     }
 
@@ -101,7 +102,7 @@ internal sealed class TickOrder
     private bool IsQuoting(int instance) => _instances[instance].Kind.IsQuoting;
 
     private bool IsOrdered(int source, int reader) => GetStage(source) == GetStage(reader)
-        && (GetStage(source) is Stage.Market or Stage.Oracle || (IsQuoting(source) && IsQuoting(reader)));
+        && (GetStage(source) is Stage.Market or Stage.Oracle or Stage.Rule || (IsQuoting(source) && IsQuoting(reader)));
 
     private bool ReadsClose(Wire wire) => GetStage(wire.From.Instance) > Stage.Protocol && IsQuoting(wire.From.Instance)
         && _instances[wire.To.Instance].Kind.Ports[wire.To.Port].ReadsClosingValue;

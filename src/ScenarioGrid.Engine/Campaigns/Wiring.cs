@@ -329,8 +329,9 @@ public sealed class Wiring
     /// </summary>
     private static int FindPort(ComponentKind kind, PortInfo info)
     {
+        // A rule cannot stand in for another kind, whatever the names of its values.
         var index = kind.IndexOfPort(info.Route!.Port);
-        if (index < 0)
+        if (index < 0 || (kind.Program is not null && info.PropertyChain[0].DeclaringType != kind.Type))
         {
             return -1;
         }

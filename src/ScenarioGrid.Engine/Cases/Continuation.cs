@@ -18,6 +18,9 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <summary>The number of longer ticks that cover the rest of a long wait (assumed).</summary>
     private const int MaxLongTicks = 500;
 
+    /// <summary>That number with <see cref="HasFineTicks"/>. A year then has ticks of under an hour.</summary>
+    private const int MaxFineTicks = 10_000;
+
     /// <summary>The base ticks that follow a long wait, because a response takes several ticks (assumed).</summary>
     private const int ClosingTicks = 100;
 
@@ -27,6 +30,9 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <summary>The time in seconds until which markets keep moving, if that is later than the horizon.</summary>
     public double EndOfConditions { get; init; }
 
+    /// <summary>True to cover a long wait with many more ticks, which only a few paths can afford.</summary>
+    public bool HasFineTicks { get; init; }
+
     /// <summary>True to omit every shock and attack, and to calm the markets from the start.</summary>
     /// <remarks>The control shows what grows merely because time passes, on the same random numbers.</remarks>
     public bool IsControl { get; init; }
@@ -34,14 +40,30 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <summary>The indices of the measures that every sum leaves out.</summary>
     public IReadOnlyList<int> OmittedTerms { get; init; } = [];
 
+    private int LongTicks => HasFineTicks ? MaxFineTicks : MaxLongTicks;
+
     /// <summary>Creates the continuation that covers the stresses of a case and the delays of its components.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="request">A case that was simulated without an error, including any tactic.</param>
-    public static Continuation Create(Campaign campaign, CaseRequest request)
+    public static Continuation Create(Campaign campaign, CaseRequest request) =>
+        Create(campaign, request, RuleWait.Usual);
+
+    /// <summary>Creates the continuation that follows rules for up to a year, as far as their work allows.</summary>
+    /// <inheritdoc cref="Create(Campaign, CaseRequest)"/>
+    public static Continuation CreateLongest(Campaign campaign, CaseRequest request)
+    {
+        // Instances exchange values once in a tick, so a long tick can hide a short event in a rule from the others.
+        var rules = campaign.Instances.Where(instance => instance.Kind.Program is not null).ToList();
+        var read = rules.SelectMany(rule => rule.Kind.Program!.Reads, (_, link) => link.Instance).ToHashSet();
+        var actsOnOthers = rules.Exists(rule => rule.Kind.Program!.Driven.Length > 0 || read.Contains(rule.Name));
+        return Create(campaign, request, RuleWait.Longest) with { HasFineTicks = actsOnOthers };
+    }
+
+    private static Continuation Create(Campaign campaign, CaseRequest request, RuleWait ruleWait)
     {
         var single = CaseSimulator.CreateCampaign(campaign, request);
         var grid = single.Grid;
-        var timing = new LossTiming(single);
+        var timing = new LossTiming(single, ruleWait);
         var endOfStress = timing.GetEndOfStress();
         var delay = timing.GetResponseDelay();
 
@@ -74,7 +96,7 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     internal int EstimateTicks(TimeGrid grid)
     {
         var added = Math.Round((Horizon - grid.Horizon) / grid.BaseTick);
-        return grid.Count + (int)Math.Clamp(added, 0, Math.Max(grid.Count, MaxDetailedTicks) + MaxLongTicks);
+        return grid.Count + (int)Math.Clamp(added, 0, Math.Max(grid.Count, MaxDetailedTicks) + LongTicks);
     }
 
     /// <summary>Returns the campaign with the new horizon.</summary>
@@ -102,7 +124,7 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
 
         var closingTicks = Math.Min(allTicks - detailedTicks, ClosingTicks);
         return grid.Extend(detailed)
-            .ExtendCoarsely(allTicks - detailedTicks - closingTicks, MaxLongTicks)
+            .ExtendCoarsely(allTicks - detailedTicks - closingTicks, LongTicks)
             .ExtendCoarsely(closingTicks, ClosingTicks);
     }
 

@@ -25,7 +25,8 @@ internal sealed class LossTiming
     private readonly ILookup<string, (Axis Axis, Axis Member)> _assumptions;
 
     /// <param name="single">A campaign whose only cell is the case.</param>
-    public LossTiming(Campaign single)
+    /// <param name="ruleWait">The wait for rules, or null for the usual one.</param>
+    public LossTiming(Campaign single, RuleWait? ruleWait = null)
     {
         _campaign = single;
         _plan = new ScenarioPlan(single with { Measures = [] }, Vec.MaxWidth);
@@ -37,7 +38,10 @@ internal sealed class LossTiming
             .ToLookup(assumed => GetOwner(assumed.member));
         var instances = ScenarioFactory.CreateInstances(_plan);
         ScenarioFactory.StartBlock(_plan, _settings, instances, blockIndex: 0, last: null);
-        _instances = [.. _wired.Instances.Zip(instances, ReadDelays)];
+        InstanceDelays AddWait(InstanceDelays delays, Instance instance) => delays.Spec.Kind.Program is null
+            ? delays
+            : delays with { Response = (ruleWait ?? RuleWait.Usual).GetSeconds(instance, delays.Response, instances) };
+        _instances = [.. _wired.Instances.Zip(instances, ReadDelays).Zip(instances, AddWait)];
     }
 
     private IEnumerable<ShockSchedule.Entry> Shocks =>
@@ -114,7 +118,10 @@ internal sealed class LossTiming
         var owners = _wired.Limits.SelectMany(_wired.GetTerms).Select(term => _wired.Measures[term].Instance);
         var actors = _wired.Instances.SelectMany(ListActedOn, (actor, name) => (Actor: actor.Name, Name: name))
             .ToLookup(action => action.Name, action => action.Actor);
-        var open = new Stack<string>(owners.Select(owner => _wired.Instances[owner].Name));
+
+        // A rule may have a later loss that still lacks a limit.
+        var rules = _wired.Instances.Where(instance => instance.Kind.Program is not null);
+        var open = new Stack<string>(owners.Select(owner => _wired.Instances[owner]).Concat(rules).Select(i => i.Name));
         var found = new HashSet<string>();
         while (open.TryPop(out var name))
         {

@@ -185,6 +185,7 @@ public static class CampaignFile
             return null;
         }
 
+        RuleChecks.Check(campaign, system, measures.LimitLines, problems);
         PathCountChecks.Warn(campaign, measures.LimitLines, problems);
         UnusedStressChecks.Warn(campaign, system, problems);
         AttackChecks.Warn(campaign, system, problems);

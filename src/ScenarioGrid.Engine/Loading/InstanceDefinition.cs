@@ -58,7 +58,7 @@ public static class InstanceDefinition
     {
         var reader = new KindReader(new KeyReader(problems), new ValueReader(problems));
         var kind = reader.ReadKind(map, "kind", catalog, [.. catalog.Components.Keys]);
-        if (kind is { IsAttack: true } or { Family: Family.Markets } or { ReadsSeries: true })
+        if (kind is { IsAttack: true } or { Family: Family.Markets or Family.Rules } or { ReadsSeries: true })
         {
             problems.Add(map, "UNKNOWN_KIND",
                 $"{kind.NameWithArticle} is not a protocol, a venue or a bridge; declare it in the campaign");

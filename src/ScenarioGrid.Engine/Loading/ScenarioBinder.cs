@@ -20,6 +20,7 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
     private readonly List<InstanceSpec> _instances = [];
     private readonly Dictionary<string, SpecMap> _locations = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _unbound = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _pendingRules = new(StringComparer.Ordinal);
 
     private DiagnosticBag Problems => keys.Problems;
 
@@ -56,7 +57,10 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
 
     private void ReadInstances(SpecMap? instances, SpecMap root, GroupResolver groups)
     {
-        foreach (var entry in instances?.Entries ?? [])
+        // A rule takes its units from the instances that it reads, so it comes after them.
+        var entries = instances?.Entries ?? [];
+        _pendingRules.UnionWith(entries.Where(IsRule).Select(entry => entry.Key));
+        foreach (var entry in entries.OrderBy(IsRule))
         {
             if (keys.ValidateName(instances!.GetFile(entry), entry.Line, entry.Column, entry.Key)
                 && keys.As<SpecMap>(entry.Value, entry.Key, "a map with its kind and parameters") is { } map)
@@ -122,10 +126,40 @@ internal sealed class ScenarioBinder(ComponentCatalog catalog, KeyReader keys, V
         };
     }
 
+    private bool IsRule(SpecEntry entry) => entry.Value is SpecMap map && map.TryGet("kind", out var kind)
+        && kind is SpecScalar { Text: WellKnownNames.Kinds.Rule }
+            && catalog.Components.ContainsKey(WellKnownNames.Kinds.Rule);
+
+    private void ReadRule(string name, SpecMap map)
+    {
+        var room = RuleBinder.MaxSize - _instances.Sum(instance => instance.Kind.Program?.Size ?? 0);
+        var program = new RuleBinder(keys, new RulePorts(_instances, _pendingRules, _unbound.Keys), room).Read(map);
+        _pendingRules.Remove(name);
+        if (program is null)
+        {
+            return;
+        }
+
+        var kind = catalog.Components[WellKnownNames.Kinds.Rule].WithProgram(program);
+        var slots = program.Reads.Concat(program.Driven).DistinctBy(link => link.Slot)
+            .ToDictionary(link => link.Slot, IReadOnlyList<string> (link) => [link.Instance], StringComparer.Ordinal);
+        _instances.Add(new InstanceSpec(name, kind, _kinds.ReadValues(map, kind, RuleBinder.Sections), slots, null)
+        {
+            WrittenParameters = KindReader.FindWritten(map, kind),
+        });
+        _unbound.Remove(name);
+    }
+
     private void ReadInstance(string name, SpecMap map, SpecMap root, GroupResolver groups)
     {
         _locations[name] = map;
         _unbound[name] = "";
+        if (_pendingRules.Contains(name))
+        {
+            ReadRule(name, map);
+            return;
+        }
+
         var components = catalog.Components.Where(c => !c.Value.IsAttack).Select(c => c.Key).ToList();
         if (_kinds.ReadKind(map, "kind", catalog, components) is not { IsAttack: false } declared
             || _data.Bind(map, declared, FindVariedKeys(root, name)) is not { } withData

@@ -6,7 +6,9 @@ using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
-/// <summary>The check that instances with input data accept their initial inputs, such as starting prices.</summary>
+/// <summary>
+/// The check that rules and instances with input data accept their initial inputs, such as starting prices.
+/// </summary>
 /// <remarks>
 /// It initialises one vector of paths for the first configuration, and again for each other price, slot or substitute
 /// that the campaign uses. The engine repeats the check for every cell that it simulates.
@@ -16,7 +18,7 @@ internal static class StartChecks
     /// <summary>Reports the first instance that rejects its initial inputs.</summary>
     public static void Check(Campaign campaign, BoundScenario system, DiagnosticBag problems)
     {
-        if (!campaign.Instances.Any(instance => instance.Kind.Data.Any(data => data is not null)))
+        if (!campaign.Instances.Any(i => i.Kind.Program is not null || i.Kind.Data.Any(data => data is not null)))
         {
             return;
         }

@@ -251,6 +251,12 @@ public sealed partial class CampaignSchema
             required.RemoveAll(name => name != key && multiAsset.Slots.All(slot => slot.Name != name));
         }
 
+        if (kind.Family == Family.Rules)
+        {
+            AddRuleKeys(map);
+            required.Add(RuleProgram.Every);
+        }
+
         if (key == "kind")
         {
             _requiredKeys.Add((kind.Name, [.. required]));
@@ -260,6 +266,25 @@ public sealed partial class CampaignSchema
         map["required"] = StringArray(required);
         map["description"] = _describe(kind.Type);
         return map;
+    }
+
+    private static void AddRuleKeys(JsonObject map)
+    {
+        static JsonObject Describe(JsonObject schema, string text)
+        {
+            schema["description"] = text;
+            return schema;
+        }
+
+        var properties = (JsonObject)map["properties"]!;
+        properties["exposure"] = Describe(Scalar(), "The largest possible loss, as a formula of the parameters.");
+        properties["start"] = Describe(MapOf(Scalar()), "The initial value of each name that steps update.");
+        properties["step"] = Describe(MapOf(Scalar()), "The formulas of one step, in order.");
+        properties["measures"] = Describe(
+            MapOf(Choice(["final", "min", "max", "mean"])), "The values that objectives and limits can name.");
+        properties["losses"] = Describe(MapOf(Scalar()), "The formula of each loss, in USD.");
+        properties["drives"] = Describe(MapOf(Scalar()), "The formula of each input of another instance.");
+        map["additionalProperties"] = Describe(Scalar(), "A parameter of the formulas, with its unit.");
     }
 
     private JsonObject SlotSchema(ComponentKind kind, SlotInfo slot)

@@ -292,6 +292,12 @@ public sealed class ScenarioBlock
 
         foreach (var instance in instances)
         {
+            if (instance.Component.FindFault(CellPathCount - FirstPath) is { } fault)
+            {
+                throw new ScenarioFaultException(
+                    "numeric-fault", instance.Name, fault.Subject, Locate(fault.Path, TicksDone), fault.Details);
+            }
+
             if (instance.FindNonFinite(CellPathCount - FirstPath) is var (port, path, value))
             {
                 throw new ScenarioFaultException("numeric-fault", instance.Name, port, Locate(path, TicksDone),

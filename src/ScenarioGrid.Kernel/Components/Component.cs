@@ -30,6 +30,11 @@ public abstract class Component
     /// <remarks>The engine calls this method after the last call of <see cref="Start(in Tick)"/>.</remarks>
     public virtual IEnumerable<string> CheckStart() => [];
 
+    /// <summary>Returns the first invalid value so far, or null. It makes the configuration an error.</summary>
+    /// <param name="paths">The number of paths that count. The others are padding.</param>
+    /// <remarks>The engine looks for values that are not finite by itself, but cannot name their cause.</remarks>
+    public virtual ComponentFault? FindFault(int paths) => null;
+
     /// <summary>Mean time between blocks in seconds, or null if the component produces no blocks.</summary>
     public virtual double? BlockSeconds => null;
 

@@ -67,6 +67,9 @@ public sealed class ComponentKind
     /// </summary>
     public IReadOnlyList<IInputData?> Data => _members.Value.Data;
 
+    /// <summary>The formulas given to <see cref="WithProgram"/>, or null.</summary>
+    public RuleProgram? Program { get; private set; }
+
     /// <summary>Ports, sorted by name.</summary>
     public IReadOnlyList<PortInfo> Ports => _members.Value.Ports;
 
@@ -207,9 +210,9 @@ public sealed class ComponentKind
         IInputData?[] items = [.. data];
         var changes = new ParameterChanges(Records.Parameters);
         double[] defaults = [.. Records.Parameters.Select(parameter => parameter.Default)];
-        if (data.Any(item => item is not null))
+        if (Program is not null || data.Any(item => item is not null))
         {
-            var records = Records.CreateDataDependent(new(defaults, items, AddedParameters.None));
+            var records = Records.CreateDataDependent(new(defaults, items, AddedParameters.None, Program));
             Array.ForEach(records, record => record.Adapt(changes));
         }
 
@@ -224,6 +227,16 @@ public sealed class ComponentKind
             copy.UseImplementation(multiAsset.Implementation);
         }
 
+        return copy;
+    }
+
+    /// <summary>Returns a copy of the kind for one rule. Its parameters, ports and slots follow the formulas.</summary>
+    public ComponentKind WithProgram(RuleProgram program)
+    {
+        var copy = (ComponentKind)MemberwiseClone();
+        copy.Program = program;
+        copy = copy.WithData(Data);
+        copy._members = new(copy.ReadMembers(Records, copy.Parameters, _members.Value.Data));
         return copy;
     }
 
@@ -311,7 +324,7 @@ public sealed class ComponentKind
     private ParameterRecords.Arguments ToArguments(double[] values, IInputData?[] data)
     {
         ArgumentNullException.ThrowIfNull(values);
-        return new(values, data, new AddedParameters(_addedIndices, values));
+        return new(values, data, new AddedParameters(_addedIndices, values), Program);
     }
 
     private static List<PortInfo> ReadPorts(Component sample) =>
@@ -329,8 +342,9 @@ public sealed class ComponentKind
             case Part part:
                 return ReadPorts(part, chain);
             case PartMap map:
-                return map.Keys.SelectMany((key, index) =>
-                    ReadPorts(map.At(index), chain).Select(keyed => keyed.WithKey(key, index)));
+                return map.Keys.SelectMany((key, index) => ReadPorts(map.At(index), chain)
+                    .Select(declared => declared.WithKey(key, index))
+                    .Select(keyed => (map.At(index) as INamingPart)?.Describe(keyed) ?? keyed));
             case Lane lane:
                 var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Fallback);
                 port = port with { Aggregation = lane.Aggregation, Initial = lane.Initial, IsTable = lane.IsTable };

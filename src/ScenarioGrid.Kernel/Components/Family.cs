@@ -61,6 +61,9 @@ public enum Family
     /// <summary>Guards, insurance funds and monitors.</summary>
     Defences,
 
+    /// <summary>Mechanisms that a campaign file states as formulas.</summary>
+    Rules,
+
     /// <summary>Shocks. They are applied before the first stage, so no component may use this family.</summary>
     Shocks,
 }

@@ -26,6 +26,7 @@ public static class FamilyExtensions
         Family.Routes => Stage.Route,
         Family.Venues => Stage.Venue,
         Family.Defences => Stage.Defence,
+        Family.Rules => Stage.Rule,
         _ => throw new ArgumentOutOfRangeException(nameof(family), family, "This family has no components."),
     };
 }

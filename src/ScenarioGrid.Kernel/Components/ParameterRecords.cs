@@ -99,6 +99,11 @@ internal sealed class ParameterRecords
             return Expression.Property(arguments, nameof(Arguments.Added));
         }
 
+        if (IsProgram(property))
+        {
+            return Expression.Property(arguments, nameof(Arguments.Program));
+        }
+
         var name = ComponentKind.ToCamelCase(property.Name);
         if (IsData(property))
         {
@@ -118,6 +123,8 @@ internal sealed class ParameterRecords
     private static bool IsData(PropertyInfo property) => typeof(IInputData).IsAssignableFrom(property.PropertyType);
 
     private static bool IsAdded(PropertyInfo property) => property.PropertyType == typeof(AddedParameters);
+
+    private static bool IsProgram(PropertyInfo property) => property.PropertyType == typeof(RuleProgram);
 
     private static IEnumerable<PropertyInfo> SettableProperties(Type record) =>
         record.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(p => p.CanWrite);
@@ -163,9 +170,10 @@ internal sealed class ParameterRecords
     }
 
     private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults) =>
-        SettableProperties(defaults.GetType()).Where(p => !IsData(p) && !IsAdded(p)).SelectMany(p => IsGroup(p)
-            ? ReadParameters(owner, p.GetValue(defaults)!)
-            : [ReadParameter(owner, p, p.GetValue(defaults)!) with { Role = ReadRole(owner, p) }]);
+        SettableProperties(defaults.GetType()).Where(p => !IsData(p) && !IsAdded(p) && !IsProgram(p))
+            .SelectMany(p => IsGroup(p)
+                ? ReadParameters(owner, p.GetValue(defaults)!)
+                : [ReadParameter(owner, p, p.GetValue(defaults)!) with { Role = ReadRole(owner, p) }]);
 
     private static ParameterRole ReadRole(Type owner, PropertyInfo property)
     {
@@ -228,5 +236,6 @@ internal sealed class ParameterRecords
     /// <param name="Values">The values in the order of <see cref="Parameters"/>.</param>
     /// <param name="Data">The data in the order of <see cref="DataInputs"/>, with null where there is none.</param>
     /// <param name="Added">The values of the added parameters.</param>
-    internal sealed record Arguments(double[] Values, IInputData?[] Data, AddedParameters Added);
+    /// <param name="Program">The formulas of a rule, or null.</param>
+    internal sealed record Arguments(double[] Values, IInputData?[] Data, AddedParameters Added, RuleProgram? Program);
 }

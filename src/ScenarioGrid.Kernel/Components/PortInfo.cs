@@ -38,6 +38,8 @@ public sealed record PortInfo(
 
     private int KeyIndex { get; init; }
 
+    private string? RenamedPeak { get; init; }
+
     /// <summary>
     /// Value before the first step. For a stress input, and for a push to one, this is the neutral value.
     /// </summary>
@@ -131,6 +133,11 @@ public sealed record PortInfo(
     {
         get
         {
+            if (RenamedPeak is not null)
+            {
+                return new PortPeak(RenamedPeak, Aggregation.Max);
+            }
+
             if (Property.GetCustomAttribute<PeakAttribute>() is not { } peak)
             {
                 var isLoss = HasExposure || Property.IsDefined(typeof(BorneByAttribute));
@@ -213,6 +220,15 @@ public sealed record PortInfo(
 
         return owner;
     }
+
+    /// <summary>Returns the port as a campaign file names it. See <see cref="INamingPart"/>.</summary>
+    /// <param name="name">The name.</param>
+    /// <param name="unit">The unit.</param>
+    /// <param name="peak">For a loss, the name of the port that has its highest value so far.</param>
+    public PortInfo Rename(string name, UnitInfo unit, string? peak = null) => this with
+    {
+        Name = name, DisplayName = DisplayNames.FromIdentifier(name), Key = null, Unit = unit, RenamedPeak = peak,
+    };
 
     /// <summary>Returns the port of one part of a <see cref="PartMap"/>.</summary>
     internal PortInfo WithKey(string key, int index)

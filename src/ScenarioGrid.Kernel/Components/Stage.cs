@@ -25,4 +25,5 @@ public enum Stage
     Route,
     Venue,
     Defence,
+    Rule,
 }

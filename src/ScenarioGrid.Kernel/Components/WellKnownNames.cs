@@ -13,6 +13,9 @@ public static class WellKnownNames
     /// <summary>Names of kinds.</summary>
     public static class Kinds
     {
+        /// <summary>The kind whose formulas are in the campaign file.</summary>
+        public const string Rule = "rule";
+
         /// <summary>The shock that halts a chain.</summary>
         public const string ChainHalt = "chain-halt";
 

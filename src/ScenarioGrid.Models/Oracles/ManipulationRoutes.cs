@@ -147,7 +147,7 @@ internal static class ManipulationRoutes
     };
 
     private static IEnumerable<IWiredInstance> FindVictims(IWiredInstance oracle) =>
-        EconomicRoutes.FindReaders(oracle).Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage != Stage.Defence);
+        EconomicRoutes.FindReaders(oracle).Where(reader => !reader.Kind.IsAttack && reader.Kind.Stage < Stage.Defence);
 
     /// <summary>Returns the route to a reader, or null if it exposes no funds or the push has no price.</summary>
     private static AttackRoute? FindUnstaged(

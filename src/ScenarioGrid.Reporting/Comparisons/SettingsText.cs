@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Comparisons;
@@ -40,6 +41,11 @@ public static class SettingsText
         foreach (var instance in campaign.Instances)
         {
             Add(settings, instance.Name, instance.Kind, instance.Values, instance.Time);
+            foreach (var (key, text) in RuleText.List(instance.Kind))
+            {
+                settings[$"{instance.Name}.{key}"] = text;
+            }
+
             foreach (var (slot, names) in instance.Slots)
             {
                 settings[$"{instance.Name}.{slot}"] = string.Join(", ", names);

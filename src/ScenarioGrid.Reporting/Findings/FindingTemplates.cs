@@ -96,6 +96,8 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
     {
         FindingCode.HorizonTooShort => new(
             Open, "The scenario ends before the losses do", Quote(finding, "value"), AdviseHorizon(finding)),
+        FindingCode.LaterError => new(
+            Open, "The simulation ends in an error after the horizon", Advice: $"Correct this: {finding.Subject}."),
         FindingCode.BufferExhausted => new(
             Open, "The limited fund runs out, and no limit covers the rest",
             $"Mean {NameAsInLimits(finding.Subject)} is {FormatMean(finding.Subject, finding.GetFigure("mean"))}"

@@ -31,6 +31,7 @@ public static class SummaryFindings
             checks.AddRange(CheckState.List(data.Outcome, cell.WithoutInherited ?? cell, hasRoutes));
         }
 
+        findings.AddRange(RuleCaveats.List(data, ProposalSummary.GetComparedCells(data).LastOrDefault()));
         findings.AddRange(data.IsShortlist ? [DescribeShortlist(summary, data.RunFolder)] : []);
         var differs = TimeStepText.HasDifference(data.Campaign, data.Assessment);
         checks = checks.ConvertAll(state => state with { HasWarning = differs && state.Check == PassCheck.TimeStep });

@@ -140,7 +140,19 @@ internal static class KindPages
         CreateReferenceCaseTable(kind),
         Ports("ports", kind,
             p => p.Aggregation == Aggregation.None && p.Kind is not (LaneKind.StressInput or LaneKind.State)),
+        .. kind.Family == Family.Rules ? [CreateRulePortTable(catalog)] : Array.Empty<FactTable>(),
     ];
+
+    private static FactTable CreateRulePortTable(ComponentCatalog catalog)
+    {
+        static string Join(IEnumerable<PortInfo> ports) => string.Join(", ", ports.Select(port => port.Name));
+        var rows =
+            from kind in catalog.Components.Values.OrderBy(kind => kind.Name, StringComparer.Ordinal)
+            where kind is { IsAttack: false, Family: not Family.Rules }
+            select new[] { kind.Name, Join(kind.Ports.Where(RuleProgram.CanDrive)),
+                Join(kind.Ports.Where(RulePorts.CanRead)) };
+        return FactTable.FromText("ports for rules", ["kind", "drives", "reads"], rows);
+    }
 
     private static FactTable CreateParameterTable(ComponentKind kind)
     {

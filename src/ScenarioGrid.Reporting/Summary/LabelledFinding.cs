@@ -13,6 +13,10 @@ public enum FindingTopic
     Open,
 
     Warning,
+
+    /// <summary>The figures and effects that come from formulas in the campaign file.</summary>
+    OwnFormulas,
+
     StillAtRisk,
     LimitReached,
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -32,7 +33,26 @@ public sealed class EvidenceBlocks(ReportData data)
             $"Means over {DiagnosticReruns.GetPathCount(data.Campaign)} paths", FeedbackText.Headings,
             FeedbackText.GetRows(data).Select(row => row.Texts), textColumns: 2);
         var feedback = new TextBlock("feedback", "Liquidation feedback loops", loops.Rows.Count > 0 ? [loops] : [], []);
-        return Keep([tactics, AssumptionsBlock.Create(data), feedback]);
+        return Keep([tactics, AssumptionsBlock.Create(data), feedback, ListFormulas()]);
+    }
+
+    /// <summary>Returns the formulas of the rules, so that a reader can check them.</summary>
+    private TextBlock ListFormulas()
+    {
+        TextTable List(InstanceSpec rule)
+        {
+            string Quote(ParameterInfo parameter, double value) =>
+                data.Axes.Any(axis => axis.Name == $"{rule.Name}.{parameter.Name}")
+                    ? "varies by configuration"
+                    : ReportData.ParameterText(parameter, value);
+            var parameters =
+                rule.Kind.Parameters.Zip(rule.Values, (one, value) => new[] { one.Name, Quote(one, value) });
+            var formulas = RuleText.List(rule.Kind).Select(line => new[] { line.Key, line.Text });
+            return new TextTable(rule.Name, ["Name", "Value or formula"], parameters.Concat(formulas), textColumns: 2);
+        }
+
+        var tables = data.Campaign.Instances.Where(instance => instance.Kind.Program is not null).Select(List);
+        return new TextBlock("formulas", "Own formulas", [.. tables], []);
     }
 
     /// <summary>Returns the terms that change, with each member of a group that is scaled.</summary>

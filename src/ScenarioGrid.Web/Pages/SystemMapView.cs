@@ -102,7 +102,7 @@ public sealed class SystemMapView
     {
         double[] totals = [.. _series.Seconds.Select((_, at) => Math.Round(losses.Sum(loss => loss.Values[at])))];
         var onset = Array.FindIndex(totals, total => total >= OnsetShare * totals[^1]);
-        var chain = Instances[losses[0].Instance].Chain ?? "no chain";
+        var chain = Instances[losses[0].Instance].Chain ?? "";
         return new ChainLoss(chain, losses[0].Port.DisplayName, onset, _series.Clocks[onset], totals);
     }
 

@@ -14,7 +14,11 @@ internal sealed record KindMeasure(string Kind, string Name)
         var plan = new ScenarioPlan(campaign);
         var limited = campaign.Limits.Select(limit => limit.Measure)
             .Where(measure => !campaign.Measures[measure].IsSetting);
-        var measures = limited.Union(campaign.Objectives.Select(goal => goal.Measure)).Union(campaign.Costs).ToList();
+
+        // The measures of a rule belong to its campaign, and not to the kind.
+        var measures = limited.Union(campaign.Objectives.Select(goal => goal.Measure)).Union(campaign.Costs)
+            .Where(measure => campaign.Measures[measure] is { IsSum: true } or { IsExact: true }
+                || campaign.Instances[campaign.Measures[measure].Instance].Kind.Program is null).ToList();
         var isRewired = plan.Cells.Axes.Any(axis => axis.Target is AxisTarget.Slot or AxisTarget.Substitute);
         var cells = Enumerable.Range(0, isRewired ? (int)plan.Cells.Count : 1);
         return [.. cells.SelectMany(cell => measures.SelectMany(measure => GetTerms(plan, cell, measure)))];

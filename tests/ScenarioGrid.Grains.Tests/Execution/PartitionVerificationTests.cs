@@ -47,7 +47,7 @@ public sealed class PartitionVerificationTests
     [Trait("Length", "Long")]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Named_cases_have_the_same_bits_on_three_silos(bool isPartitioned)
+    public async Task Named_cases_and_rules_have_the_same_bits_on_three_silos(bool isPartitioned)
     {
         const string Cases = """
             version: 1
@@ -61,6 +61,8 @@ public sealed class PartitionVerificationTests
                 eth: {kind: gbm-market}
                 bridge: {kind: multisig-bridge, market: eth, limit: token-bucket, bucketCapacity: 1M USD,
                   bucketRate: 9 USD/s}
+                watcher: {kind: rule, every: 4m, start: {seen: 0}, measures: {seen: mean},
+                  step: {seen: seen or (bridge.stolen > 0 and event(1 /h))}, drives: {bridge.halted: seen}}
               stress:
                 - {name: keys, at: 1h, shock: key-compromise, target: bridge}
                 - {name: rush, at: 1h, shock: bridge-run, bridge: bridge, multiple: 120, for: 1h}

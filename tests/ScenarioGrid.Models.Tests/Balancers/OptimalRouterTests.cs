@@ -122,7 +122,7 @@ public class OptimalRouterTests
     [Fact]
     public void Liquidations_have_priority_over_user_orders()
     {
-        foreach (var policy in Rules)
+        foreach (var policy in RoutingRules)
         {
             var p = NoSlippageLimit with { Policy = policy, CapacityPerBlock = new(40_000) };
             var (alone, first) = Make(p);
@@ -198,7 +198,7 @@ public class OptimalRouterTests
     [Fact]
     public void Permuting_the_venues_gives_the_same_totals()
     {
-        foreach (var policy in Rules.Except([SplitRule.Single, SplitRule.RoundRobin,
+        foreach (var policy in RoutingRules.Except([SplitRule.Single, SplitRule.RoundRobin,
             SplitRule.PowerOfD, SplitRule.Sticky]))
         {
             var (one, first) = Make(NoSlippageLimit with { Policy = policy });

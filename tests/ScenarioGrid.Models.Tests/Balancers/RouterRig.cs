@@ -14,7 +14,7 @@ internal static class RouterRig
 
     internal static readonly Parameters NoSlippageLimit = new() { SlippageLimit = new(1) };
 
-    internal static readonly SplitRule[] Rules = Enum.GetValues<SplitRule>();
+    internal static readonly SplitRule[] RoutingRules = Enum.GetValues<SplitRule>();
 
     /// <summary>Returns the largest relative deviation of the optimal split from equal marginal prices.</summary>
     internal static double GetResidual(OptimalRouter router, bool isSell, double order)

@@ -65,8 +65,10 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
             if (bare >= 0 && !names.Headers.ContainsKey(column.Name))
             {
                 position = bare + 1;
-                message = $"{message.TrimEnd('.', ' ')}. {Diagnostic.Quote(_headers[bare])} has no unit and may be "
-                    + $"tokens, so give the column of dollars the header '{column.Name}'";
+
+                // The usual advice, to name the column, would read tokens as dollars.
+                message = $"{Diagnostic.Quote(_headers[bare])} has no unit and may be tokens. If so, multiply each by "
+                    + $"its token's price. Give the column of dollars the header '{column.Name}'";
             }
         }
 

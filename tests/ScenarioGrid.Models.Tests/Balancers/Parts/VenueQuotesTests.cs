@@ -25,7 +25,7 @@ public class VenueQuotesTests
     [Fact]
     public void A_pool_and_its_ladder_receive_the_same_legs()
     {
-        foreach (var policy in Rules)
+        foreach (var policy in RoutingRules)
         {
             var (pools, first) = Make(NoSlippageLimit with { Policy = policy });
             var (ladders, second) = Make(NoSlippageLimit with { Policy = policy });

@@ -43,6 +43,7 @@ internal static class HostSystems
             Principal, "first: {kind: push-feed, market: eth}",
             "feed: {kind: discount-oracle, market: eth, feed: first}",
         ],
+        ["rule"] = ["breaker: {kind: rule, every: 1h, drives: {pool.halted: eth.price < 1 USD}}"],
         ["ema-oracle"] = ["feed: {kind: ema-oracle, venue: pool}"],
         ["exchange-rate-oracle"] =
         [

@@ -1,31 +1,47 @@
 using System.Text.RegularExpressions;
 
-namespace ScenarioGrid.ModelChecking;
+namespace ScenarioGrid.Engine.Formulas;
 
-/// <summary>Recursive-descent parser for the formulas and declarations of a model file.</summary>
+/// <summary>Recursive-descent parser for the formulas of rules, and for those of model files.</summary>
 /// <remarks>
 /// Operators, from the lowest precedence to the highest, and the other forms:
 /// <code>
 /// or   and   not   = != &lt; &lt;= &gt; &gt;=   + -   * / %   unary -
 /// name   name[index]   name(a, b)   all(i in 1..N: f)   any(i in 1..N: f)   count(i in 1..N: f)
 /// </code>
-/// Every method throws <see cref="FormulaException"/> for a syntax error.
+/// A rule has quantities such as <c>2.5M USD</c> and names such as <c>pool.tvl</c>, but no arrays, ranges or
+/// remainders. Every method throws <see cref="FormulaException"/> for a syntax error.
 /// </remarks>
-internal sealed partial class FormulaParser
+public sealed partial class FormulaParser
 {
+    /// <summary>The nesting depth of a formula.</summary>
+    public const int MaxDepth = 200;
+
+    private const string Number = @"[0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?[kMB]?";
+
+    /// <summary>Any word after a number is taken as its unit, so that an unknown one gets a clear message.</summary>
+    private const string Unit =
+        @"(?: *(?:%|(?!(?:and|or)\b)[A-Za-z]+))?(?: */(?:yr|token|[smhd])(?![A-Za-z0-9_.]))?";
+
+    /// <summary>Only the name of an instance, which a dot follows, can contain a hyphen.</summary>
+    private const string Reference = @"[A-Za-z][A-Za-z0-9_]*(?:(?:-[A-Za-z0-9_]+)*(?:\.[A-Za-z0-9_]+)+)?";
+
+    private readonly bool _isRule;
     private readonly List<(string Text, int Start)> _tokens = [];
     private readonly int _length;
     private int _next;
     private int _nesting;
 
-    private FormulaParser(string text)
+    private FormulaParser(string text, bool isRule)
     {
+        _isRule = isRule;
         _length = text.Length;
-        foreach (Match match in Tokens().Matches(text))
+        foreach (Match match in (isRule ? RuleTokens() : ModelTokens()).Matches(text))
         {
             if (match.Groups["wrong"].Success)
             {
-                throw new FormulaException($"unexpected character '{match.Value}'", match.Index);
+                var hint = isRule && match.Value == "^" ? "; write pow(x, exponent)" : "";
+                throw new FormulaException($"unexpected character '{match.Value}'{hint}", match.Index);
             }
 
             _tokens.Add((match.Value, match.Index));
@@ -34,9 +50,14 @@ internal sealed partial class FormulaParser
 
     private string Token => _next < _tokens.Count ? _tokens[_next].Text : "";
 
+    private bool IsAtComparison => Token is "=" or "!=" or "<" or "<=" or ">" or ">=";
+
     private int Offset => _next < _tokens.Count ? _tokens[_next].Start : Math.Max(0, _length - 1);
 
-    /// <summary>Parses a formula.</summary>
+    /// <summary>Parses a formula of a rule.</summary>
+    public static Syntax ParseRuleFormula(string text) => Parse(text, parser => parser.Or(), isRule: true);
+
+    /// <summary>Parses a formula of a model.</summary>
     public static Syntax ParseFormula(string text) => Parse(text, parser => parser.Or());
 
     /// <summary>Parses <c>premise ~> consequence</c>.</summary>
@@ -79,9 +100,9 @@ internal sealed partial class FormulaParser
         return new BoundsSyntax(low, high, parser.Accept("=") ? parser.Sum() : low);
     });
 
-    private static T Parse<T>(string text, Func<FormulaParser, T> parse)
+    private static T Parse<T>(string text, Func<FormulaParser, T> parse, bool isRule = false)
     {
-        var parser = new FormulaParser(text);
+        var parser = new FormulaParser(text, isRule);
         var result = parse(parser);
         return parser.Token.Length == 0
             ? result
@@ -142,7 +163,10 @@ internal sealed partial class FormulaParser
     {
         var start = Offset;
         var left = Sum();
-        return Token is "=" or "!=" or "<" or "<=" or ">" or ">=" ? Binary(start, left, Sum) : left;
+        var comparison = IsAtComparison ? Binary(start, left, Sum) : left;
+        return IsAtComparison
+            ? throw new FormulaException($"unexpected '{Token}'; write a < b < c as 'a < b and b < c'", Offset)
+            : comparison;
     }
 
     private Syntax Sum()
@@ -205,7 +229,7 @@ internal sealed partial class FormulaParser
             return name;
         }
 
-        if (token is "all" or "any" or "count")
+        if (!_isRule && token is "all" or "any" or "count")
         {
             var range = Range();
             Expect(":");
@@ -214,7 +238,7 @@ internal sealed partial class FormulaParser
             return Node(SyntaxKind.Quantifier, token, start, [range, condition]);
         }
 
-        var arguments = CommaSeparated(Or);
+        var arguments = _isRule && Token == ")" ? [] : CommaSeparated(Or);
         Expect(")");
         return Node(SyntaxKind.Call, token, start, arguments);
     }
@@ -281,10 +305,10 @@ internal sealed partial class FormulaParser
 
     private static void CheckDepth(int depth, int offset)
     {
-        if (depth > ModelLimits.MaxDepth)
+        if (depth > MaxDepth)
         {
             throw new FormulaException(
-                $"the formula is too large: it nests more than {ModelLimits.MaxDepth} levels; simplify it", offset);
+                $"the formula is too large: it nests more than {MaxDepth} levels; simplify it", offset);
         }
     }
 
@@ -310,5 +334,8 @@ internal sealed partial class FormulaParser
     }
 
     [GeneratedRegex(@"[0-9]+|[A-Za-z](?:[A-Za-z0-9_]|-(?!>))*|\.\.|->|~>|!=|<=|>=|[-+*/%()\[\],:=<>]|(?<wrong>\S)")]
-    private static partial Regex Tokens();
+    private static partial Regex ModelTokens();
+
+    [GeneratedRegex($@"{Number}{Unit}|{Reference}|!=|<=|>=|[-+*/(),=<>]|(?<wrong>\S)")]
+    private static partial Regex RuleTokens();
 }

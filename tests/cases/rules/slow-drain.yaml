@@ -1,0 +1,22 @@
+# The drain of 3B * 40 % a year never ends, and empties the reserve after 18 days. The horizon is 3 days.
+version: 1
+campaign: slow-drain
+paths: 80
+scenario:
+  horizon: 3d
+  tick: 10m
+  instances:
+    r:
+      kind: rule
+      every: 1h
+      funding: 40 %/yr
+      hedged: 3B USD
+      reserve: 60M USD
+      exposure: hedged
+      start: {cost: 0 USD}
+      step: {cost: "cost + signal * hedged * funding * dt"}
+      losses: {unbacked: "max(cost - reserve, 0)"}
+  stress:
+    - {name: go, at: 1h, shock: signal, rule: r}
+limits:
+  - r.unbacked.p95 < 1M USD
