@@ -19,6 +19,7 @@ return args switch
         ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
     ["accounts", var folder, .. var rest] =>
         OptionAccountCosts.Run(ReferenceRun.GetIntOption(rest, "--accounts", 10_000), folder),
+    ["rule"] => RuleCost.Run(),
     ["options"] => OptionRun.Run(),
     ["kernels", .. var rest] => KernelBenchmarks.Run(rest),
     _ => Usage(),
@@ -38,6 +39,7 @@ static int Usage()
                bench search RUN_FOLDER                                                    compare search with full run
                bench book [--accounts N] [--rows N]                                       load and reduce a book
                bench accounts FOLDER [--accounts N]                                       time an options exchange
+               bench rule                                                                 compare a rule with C#
                bench options                                                              time option pricing
                bench kernels [BenchmarkDotNet options]                                    time the numerical kernels
         """);
