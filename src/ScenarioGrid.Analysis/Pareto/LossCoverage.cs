@@ -40,10 +40,12 @@ internal static class LossCoverage
 
     /// <summary>Returns true if two losses of one instance are a whole and the share that one party bears.</summary>
     /// <remarks>Each is declared to cover the other, because a campaign may limit either.</remarks>
-    public static bool IsPartOf(MeasureSpec part, MeasureSpec whole) =>
-        part is { IsSum: false, Port: { IsLoss: false, HasExposure: true } } && whole.Port.IsLoss
-        && part.Instance == whole.Instance && part.Case == whole.Case && part.Port.Unit == whole.Port.Unit
-        && ListCovering(part).Contains(whole.Port.Name) && ListCovering(whole).Contains(part.Port.Name);
+    public static bool IsPartOf(MeasureSpec part, MeasureSpec whole)
+    {
+        var isAlike = part.Instance == whole.Instance && part.Case == whole.Case && part.Port.Unit == whole.Port.Unit;
+        return isAlike && whole.Port.IsLoss && part is { IsSum: false, Port: { IsLoss: false, HasExposure: true } }
+            && ListCovering(part).Contains(whole.Port.Name) && ListCovering(whole).Contains(part.Port.Name);
+    }
 
     private static IReadOnlyList<string> ListCovering(MeasureSpec loss) =>
         loss.Port.Property.GetCustomAttribute<BorneByAttribute>()?.CoveredBy ?? [];

@@ -84,12 +84,15 @@ internal sealed class RouteReview
         }
     }
 
-    private Finding Describe(AttackRoute route) => route.IsEconomic
-        ? new Finding(FindingCode.RouteProfitable, FindingSeverity.Error).With("takes", route.Takes)
-            .With("maxTakes", route.MaxTakes).With("cost", route.Cost).With("capital", route.Capital)
-            .With("budget", FindBudget(route, _allCases))
-        : new Finding(FindingCode.RouteNotLimited, FindingSeverity.Error).With("takes", route.Takes)
-            .With("rate", route.AnnualRate);
+    private Finding Describe(AttackRoute route)
+    {
+        var code = route.IsEconomic ? FindingCode.RouteProfitable : FindingCode.RouteNotLimited;
+        var finding = new Finding(code, FindingSeverity.Error).With("takes", route.Takes);
+        return route.IsEconomic
+            ? finding.With("maxTakes", route.MaxTakes).With("cost", route.Cost).With("capital", route.Capital)
+                .With("budget", FindBudget(route, _allCases))
+            : finding.With("rate", route.AnnualRate);
+    }
 
     /// <summary>Returns the largest theft by a route that each limit allows, if the route concerns it.</summary>
     private IEnumerable<Allowance> ListAllowances(IWiredInstance owner, AttackRoute route)

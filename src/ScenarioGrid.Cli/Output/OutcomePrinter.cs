@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;

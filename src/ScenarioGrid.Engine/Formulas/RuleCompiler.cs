@@ -128,9 +128,12 @@ internal sealed class RuleCompiler(Func<Syntax, RuleTerm> resolve)
 
     private RuleTerm CompileLiteral(Syntax syntax)
     {
-        var (value, unit) = syntax.Text is "true" or "false"
-            ? (syntax.Text == "true" ? 1 : 0, Number.Info)
-            : FormulaUnit.Read(syntax.Text, syntax.Start);
+        var (value, unit) = syntax.Text switch
+        {
+            "true" => (1, Number.Info),
+            "false" => (0, Number.Info),
+            var quantity => FormulaUnit.Read(quantity, syntax.Start),
+        };
         var powers = value == 0 && unit == Number.Info ? null : FormulaUnit.Find(unit);
         return AddNumber(value * RuleProgram.GetScale(unit)) with { Unit = powers, Written = unit };
     }

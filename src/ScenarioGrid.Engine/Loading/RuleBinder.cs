@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Formulas;
 using ScenarioGrid.Engine.Yaml;
@@ -61,7 +60,9 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     private readonly HashSet<string> _starts = [];
 
     private int _size;
-    private Func<int, (string File, int Line, int Column)> _locate = null!;
+
+    /// <summary>The place of an error, given its offset in the text that is being read.</summary>
+    private Func<int, Place> _locate = null!;
 
     /// <summary>The keys of a rule that are no parameters.</summary>
     public static IReadOnlyList<string> Sections { get; } =
@@ -101,7 +102,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     {
         var entries = map.Entries.Where(entry => !Sections.Contains(entry.Key) && entry.Key != RuleProgram.Every);
         var parameters = entries.Select(entry => ReadParameter(map, entry)).ToList();
-        _locate = _ => (map.File, map.Line, map.Column);
+        _locate = _ => new(map.File, map.Line, map.Column);
         if (!map.TryGet(RuleProgram.Every, out _))
         {
             throw Error("a rule needs the length of its step, as in 'every: 1h'");
@@ -120,7 +121,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         program = program with { Drives = ReadSection(map, "drives", ReadDrive) };
         var measures = ReadSection(map, Measures, ReadMeasure);
 
-        _locate = _ => (map.File, map.Line, map.Column);
+        _locate = _ => new(map.File, map.Line, map.Column);
         if (measures.Length + program.Losses.Length + program.Drives.Length == 0)
         {
             throw Error("the rule has no effect; give it measures, losses or drives");
@@ -136,7 +137,8 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     private ImmutableArray<T> ReadSection<T>(SpecMap map, string key, Func<SpecMap, SpecEntry, T> read) =>
         keys.OptionalMap(map, key) is { } section ? [.. section.Entries.Select(entry => read(section, entry))] : [];
 
-    private void PointAt(SpecMap map, SpecEntry entry) => _locate = _ => (map.GetFile(entry), entry.Line, entry.Column);
+    private void PointAt(SpecMap map, SpecEntry entry) => _locate = _ =>
+        new(map.GetFile(entry), entry.Line, entry.Column);
 
     private void Grow(int size)
     {
@@ -177,7 +179,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
                 + "number with its unit; a formula belongs under start or step");
         }
 
-        _locate = offset => (scalar.File, scalar.Line, scalar.ColumnOf(offset));
+        _locate = offset => new(scalar.File, scalar.Line, scalar.ColumnOf(offset));
         return (entry.Key, FormulaUnit.Read(scalar.Text, offset: 0).Unit);
     }
 
@@ -185,7 +187,8 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     private void DefineInputs(RuleProgram program)
     {
         var registers = program.Parameters.Select(_ => Compiler.AddRegister()).ToList();
-        _terms["dt"] = _terms[RuleProgram.Every] = Compiler.Convert(Compiler.AddRegister(), Second.Info, true);
+        _terms["dt"] = Compiler.Convert(Compiler.AddRegister(), Second.Info, isConstant: true);
+        _terms[RuleProgram.Every] = _terms["dt"];
         _terms[Signal] = Compiler.Convert(Compiler.AddRegister(), Number.Info, isConstant: false);
         foreach (var ((name, unit), register) in program.Parameters.Zip(registers))
         {
@@ -203,7 +206,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
                 $"{Diagnostic.Quote(entry.Key)} needs a formula of at most {MaxLength:N0} characters"));
         }
 
-        _locate = offset => (scalar.File, scalar.Line, scalar.ColumnOf(offset));
+        _locate = offset => new(scalar.File, scalar.Line, scalar.ColumnOf(offset));
         var syntax = ParseFormula(scalar, map, entry);
         Grow(CountNodes(syntax));
         _mentioned = [];
@@ -399,6 +402,8 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         Value,
         Loss,
     }
+
+    private sealed record Place(string File, int Line, int Column);
 
     /// <summary>The first entry of a name, and the names in its formulas.</summary>
     private sealed record Definition(SpecMap Map, SpecEntry Entry, Role Role)

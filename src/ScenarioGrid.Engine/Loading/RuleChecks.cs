@@ -1,7 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;

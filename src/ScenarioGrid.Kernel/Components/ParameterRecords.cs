@@ -169,11 +169,13 @@ internal sealed class ParameterRecords
         return ParameterInfo.WithRiskTerms(all);
     }
 
-    private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults) =>
-        SettableProperties(defaults.GetType()).Where(p => !IsData(p) && !IsAdded(p) && !IsProgram(p))
-            .SelectMany(p => IsGroup(p)
-                ? ReadParameters(owner, p.GetValue(defaults)!)
-                : [ReadParameter(owner, p, p.GetValue(defaults)!) with { Role = ReadRole(owner, p) }]);
+    private static IEnumerable<ParameterInfo> ReadParameters(Type owner, object defaults)
+    {
+        var declared = SettableProperties(defaults.GetType()).Where(p => !IsData(p) && !IsAdded(p) && !IsProgram(p));
+        return declared.SelectMany(p => IsGroup(p)
+            ? ReadParameters(owner, p.GetValue(defaults)!)
+            : [ReadParameter(owner, p, p.GetValue(defaults)!) with { Role = ReadRole(owner, p) }]);
+    }
 
     private static ParameterRole ReadRole(Type owner, PropertyInfo property)
     {

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
 

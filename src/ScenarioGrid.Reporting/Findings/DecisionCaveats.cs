@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;

@@ -21,7 +21,8 @@ public static class SummaryFindings
         var summary = new SummaryBuilder(data, reader).Build();
         var findings = data.Assessment.Findings.Select(new FindingTemplates(data, summary).Fill).ToList();
         List<CheckState> checks = [];
-        if (ProposalSummary.GetComparedCells(data) is [.., var cell] && summary.Reported is { } reported)
+        var cell = ProposalSummary.GetComparedCells(data) is [.., var last] ? last : null;
+        if (cell is not null && summary.Reported is { } reported)
         {
             findings.AddRange(new DecisionCaveats(data, summary, cell, reported.Configuration).List());
             findings.AddRange(new RiskCaveats(data, cell).List());
@@ -31,7 +32,7 @@ public static class SummaryFindings
             checks.AddRange(CheckState.List(data.Outcome, cell.WithoutInherited ?? cell, hasRoutes));
         }
 
-        findings.AddRange(RuleCaveats.List(data, ProposalSummary.GetComparedCells(data).LastOrDefault()));
+        findings.AddRange(RuleCaveats.List(data, cell));
         findings.AddRange(data.IsShortlist ? [DescribeShortlist(summary, data.RunFolder)] : []);
         var differs = TimeStepText.HasDifference(data.Campaign, data.Assessment);
         checks = checks.ConvertAll(state => state with { HasWarning = differs && state.Check == PassCheck.TimeStep });

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Summary;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;

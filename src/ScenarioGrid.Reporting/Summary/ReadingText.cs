@@ -1,5 +1,4 @@
 using System.Globalization;
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;

@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;

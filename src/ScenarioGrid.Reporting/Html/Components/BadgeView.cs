@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
