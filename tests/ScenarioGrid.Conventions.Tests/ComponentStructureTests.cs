@@ -5,6 +5,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>A component consists of its own equations and of parts (ADR 0006).</summary>
+[Trait("Covers", "EveryKind")]
 public class ComponentStructureTests
 {
     private const BindingFlags DeclaredMembers = BindingFlags.DeclaredOnly | BindingFlags.Public

@@ -9,6 +9,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>The marks from which reports take the origin of a default agree with the comments.</summary>
+[Trait("Covers", "EveryKind")]
 public partial class DefaultOriginTests
 {
     private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;

@@ -10,6 +10,7 @@ namespace ScenarioGrid.Conventions.Tests;
 /// Kinds have complete XML comments. The command <c>explain</c>, the campaign schema and the reference pages show these
 /// comments to users.
 /// </summary>
+[Trait("Covers", "EveryKind")]
 public class DocumentationTests
 {
     private static readonly Dictionary<string, XElement> Members =

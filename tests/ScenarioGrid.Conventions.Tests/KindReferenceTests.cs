@@ -10,6 +10,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>The reference has valid examples, and its committed pages are up to date.</summary>
+[Trait("Covers", "EveryKind")]
 public class KindReferenceTests
 {
     private const string Folder = "docs/reference/kinds";

@@ -7,6 +7,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>The tick is a numerical setting, so no parameter may be measured in it.</summary>
+[Trait("Covers", "EveryKind")]
 public partial class ParameterUnitTests
 {
     private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;

@@ -8,6 +8,7 @@ namespace ScenarioGrid.Conventions.Tests;
 /// Every file, kind and measure that docs/systems.md names exists. That page lists the thirty topics of DeFi risk that
 /// the product covers, and calls them systems.
 /// </summary>
+[Trait("Covers", "EveryKind")]
 public partial class SystemsTableTests
 {
     private const string Page = "docs/systems.md";

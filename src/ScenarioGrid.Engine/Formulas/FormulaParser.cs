@@ -17,7 +17,7 @@ public sealed partial class FormulaParser
     /// <summary>The nesting depth of a formula.</summary>
     public const int MaxDepth = 200;
 
-    private const string Number = @"[0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?[kMB]?";
+    private const string Number = @"\$?[0-9]+(?:\.[0-9]+)?(?:[eE][-+]?[0-9]+)?[kMB]?";
 
     /// <summary>Any word after a number is taken as its unit, so that an unknown one gets a clear message.</summary>
     private const string Unit =
@@ -217,7 +217,7 @@ public sealed partial class FormulaParser
             return inner;
         }
 
-        if (token is "true" or "false" || (token.Length > 0 && char.IsAsciiDigit(token[0])))
+        if (token is "true" or "false" || token is [(>= '0' and <= '9') or '$', ..])
         {
             _next++;
             return Node(SyntaxKind.Literal, token, start, []);

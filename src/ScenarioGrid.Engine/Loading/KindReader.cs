@@ -46,7 +46,14 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
 
         // The last word is dropped for names such as "uniswap-v3-pool".
         var stem = name[..Math.Max(0, name.LastIndexOf('-'))];
-        string[] suggestions = [SuggestByProtocol(name), Suggestion.Text(name, allowed), SuggestByProtocol(stem)];
+
+        // A family such as "bridge" has several kinds, and none of them is closer than the others.
+        var family = allowed.Where(kind => catalog.Components.TryGetValue(kind, out var found)
+            && found.Family.ToString().TrimEnd('s').Equals(name.TrimEnd('s'), StringComparison.OrdinalIgnoreCase));
+        var choices = string.Join(", ", family.Order(StringComparer.Ordinal));
+        var byFamily = choices.Length > 0 ? $" (choose one of {choices})" : "";
+        string[] suggestions =
+            [byFamily, SuggestByProtocol(name), Suggestion.Text(name, allowed), SuggestByProtocol(stem)];
         return suggestions.FirstOrDefault(text => text.Length > 0, "");
     }
 

@@ -172,7 +172,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     private (string Name, UnitInfo Unit) ReadParameter(SpecMap map, SpecEntry entry)
     {
         Define(map, entry, Role.Parameter);
-        if (entry.Value is not SpecScalar { Text: [(>= '0' and <= '9') or '-' or '+' or '.', ..] } scalar)
+        if (entry.Value is not SpecScalar { Text: [(>= '0' and <= '9') or '-' or '+' or '.' or '$', ..] } scalar)
         {
             var section = Suggestion.Text(entry.Key, Sections);
             throw Error($"{Diagnostic.Quote(entry.Key)} is no section{section}, so it is a parameter, and must be a "

@@ -191,8 +191,8 @@ internal sealed class SumBinder(
     /// </summary>
     private Term? ReadTerm(SpecScalar at, string text)
     {
-        if (text.Contains('*', StringComparison.Ordinal)
-            || !text.EndsWith($" {Usd.Info.Symbol}", StringComparison.Ordinal))
+        var isAmount = text.EndsWith($" {Usd.Info.Symbol}", StringComparison.Ordinal) || text.Contains('$');
+        if (text.Contains('*', StringComparison.Ordinal) || !isAmount)
         {
             return ReadNamedTerm(at, text);
         }
@@ -215,7 +215,7 @@ internal sealed class SumBinder(
         {
             price = price.Trim();
             name = priced.Trim();
-            isUsdPrice = price.Contains(Usd.Info.Symbol, StringComparison.Ordinal);
+            isUsdPrice = price.Contains(Usd.Info.Symbol, StringComparison.Ordinal) || price.Contains('$');
             var unit = (isUsdPrice, price.Contains('/', StringComparison.Ordinal)) switch
             {
                 (true, true) => UsdPerSecond.Info,

@@ -5,6 +5,7 @@ using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
@@ -24,7 +25,7 @@ public sealed partial class CampaignSchema
     private const string NameOrGroup = "[A-Za-z*][A-Za-z0-9_*-]*";
     private const string GroupOrSlot = NameOrGroup + @"(\.[A-Za-z0-9_-]+)*";
     private const string InCase = $"( in {Name})?";
-    private const string SumTerm = @$"(([-0-9][^*+]*\* *)?{GroupOrSlot}{InCase}|[-0-9][^*+]*)";
+    private const string SumTerm = @$"(([-$0-9][^*+]*\* *)?{GroupOrSlot}{InCase}|[-$0-9][^*+]*)";
     private const string NumberPattern = @"[+-]?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?[kMB]?";
     private const string NameOrSlot = Name + @"(\.[A-Za-z0-9_-]+)*";
     private const string Sum = @$"{SumTerm}(( *\+ *| +- +){SumTerm})*";
@@ -385,13 +386,23 @@ public sealed partial class CampaignSchema
     /// <summary>Creates the schema of a number followed by one of the suffixes of its unit.</summary>
     private static JsonObject Quantity(UnitInfo unit, string description = "")
     {
-        var suffixes = string.Join('|', unit.Suffixes.Select(a => Regex.Escape(a.Suffix)));
+        static string Spell(string suffix)
+        {
+            var symbol = suffix.Split('/')[^1];
+            var word = QuantityText.TimeWords.FirstOrDefault(time => time.Value == symbol).Key;
+            return word is null ? Regex.Escape(suffix) : $"{Regex.Escape(suffix[..^symbol.Length])}({symbol}|{word}s?)";
+        }
+
+        var inDollars = unit.Suffixes.Where(a => a.Suffix.StartsWith("USD", StringComparison.Ordinal)).ToList();
+        var periods = string.Join('|', inDollars.Select(a => Spell(a.Suffix)["USD".Length..]));
+        var dollars = inDollars.Count > 0 ? $@"|^-?\$[0-9][0-9.]*[kMB]?({periods})$" : "";
+        var suffixes = string.Join('|', unit.Suffixes.Select(a => Spell(a.Suffix)));
         var optional = unit.AllowsNoSuffix ? "?" : "";
         var suffix = suffixes.Length == 0 ? "" : $" *({suffixes}){optional}";
         return new JsonObject
         {
             ["type"] = unit.AllowsNoSuffix ? StringArray(["number", "string"]) : "string",
-            ["pattern"] = $"^{NumberPattern}{suffix}$",
+            ["pattern"] = $"^{NumberPattern}{suffix}${dollars}",
             ["description"] = description.Length > 0 ? description : $"{unit.Name}, such as {unit.Example}",
             ["examples"] = StringArray([unit.Example]),
         };

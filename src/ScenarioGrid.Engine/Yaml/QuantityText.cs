@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
@@ -6,12 +7,20 @@ namespace ScenarioGrid.Engine.Yaml;
 /// <param name="Number">The number in the written unit (83 for <c>83 %</c>), with k, M or B applied.</param>
 /// <param name="Unit">The unit symbol as written, or empty if there is none.</param>
 /// <param name="UnitOffset">Index of the symbol in the text, or the length of the text if there is none.</param>
-internal readonly record struct QuantityText(double Number, string Unit, int UnitOffset)
+internal readonly partial record struct QuantityText(double Number, string Unit, int UnitOffset)
 {
+    /// <summary>The words in which screens print durations, with the symbol of each. Each also has a plural.</summary>
+    public static IReadOnlyDictionary<string, string> TimeWords { get; } = new OrderedDictionary<string, string>
+    {
+        ["millisecond"] = "ms", ["second"] = "s", ["minute"] = "m", ["hour"] = "h", ["day"] = "d", ["week"] = "w",
+        ["year"] = "yr",
+    };
+
     /// <summary>
     /// Parses text such as <c>40M USD</c>, <c>93 %/yr</c>, <c>12s</c> or <c>0.80</c>. The letters k, M and B directly
     /// after the number multiply it by 1e3, 1e6 and 1e9, unless they begin a unit symbol. After a space, as in <c>5
     /// k</c>, the letter is a unit. <c>1.001k</c> is parsed as <c>1.001e3</c>, so it equals exactly 1001.
+    /// The forms that screens print, such as <c>$60M</c> and <c>8 hours</c>, are read too.
     /// </summary>
     /// <param name="key">Name of the key, for messages.</param>
     /// <param name="text">The text of the value.</param>
@@ -21,6 +30,7 @@ internal readonly record struct QuantityText(double Number, string Unit, int Uni
     /// </returns>
     public static Parsed<QuantityText> Parse(string key, string text, IReadOnlyCollection<string> symbols)
     {
+        text = ToSymbols(text, symbols);
         var word = text.IndexOf(' ', StringComparison.Ordinal) is > 0 and var space ? text[..space] : text;
         if (NumberText.IsNotFinite(word))
         {
@@ -87,4 +97,25 @@ internal readonly record struct QuantityText(double Number, string Unit, int Uni
             _ => "",
         };
     }
+
+    private static string ToSymbols(string text, IReadOnlyCollection<string> symbols)
+    {
+        var plain = text.Contains('$') ? Dollars().Replace(text, "$1$2 USD$3") : text;
+        if (LastWord().Match(plain) is not { Success: true } word
+            || !TimeWords.TryGetValue(word.Groups[1].Value, out var symbol))
+        {
+            return plain;
+        }
+
+        // A word without a unit, such as a duration in years, stays as it was written for the message.
+        var converted = plain[..word.Index] + symbol;
+        return symbols.Any(known => known.EndsWith(symbol, StringComparison.Ordinal)
+            && converted.EndsWith(known, StringComparison.Ordinal)) ? converted : plain;
+    }
+
+    [GeneratedRegex(@"\A([-+]?)\$([0-9][0-9.eE]*[kMB]?)(/[a-z]+)?\z")]
+    private static partial Regex Dollars();
+
+    [GeneratedRegex(@"(?<=[0-9 /])([a-z]{3,}?)s?\z")]
+    private static partial Regex LastWord();
 }

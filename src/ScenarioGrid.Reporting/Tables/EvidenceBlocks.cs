@@ -129,7 +129,7 @@ public sealed class EvidenceBlocks(ReportData data)
             var map = new MapPanel(data.Campaign, computed);
             var table =
                 map.Table with { Caption = $"{map.Caption}. Columns: {map.ColumnTitle}. {map.Banner}".TrimEnd() };
-            blocks.Add(new TextBlock("map", MapPanel.Title, [table], [new TextNote("Legend", map.Legend)]));
+            blocks.Add(new TextBlock("map", MapPanel.Title, [table], [new TextNote("Legend", MapPanel.Legend)]));
         }
 
         if (data.Outcome.Service is { } service)

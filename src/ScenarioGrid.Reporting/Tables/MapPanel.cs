@@ -13,13 +13,12 @@ public sealed class MapPanel
     /// <summary>The heading of the panel.</summary>
     public const string Title = "Which stress does it survive?";
 
-    private const string OtherLimit = "\u2020";
     private const string Over = "\u2717";
 
     private readonly Campaign _campaign;
     private readonly StressMap _map;
     private readonly StressPhrases _phrases;
-    private readonly Metric _limit;
+    private readonly Metric[] _limits;
 
     /// <summary>The exact limits that the tested square does not meet. They would hide every edge.</summary>
     private readonly int[] _breachedExact;
@@ -32,12 +31,12 @@ public sealed class MapPanel
         _campaign = campaign;
         _map = map;
         _phrases = new StressPhrases(new ScenarioInputs(campaign, map.Settings));
-        _limit = Metric.FromLimits(campaign)[map.Limit];
+        _limits = Metric.FromLimits(campaign);
         var tested = LimitResult.Evaluate(campaign, map.At(TestedRow, map.Columns.Tested));
         var unmet = tested.Where(result => result.Verdict != Verdict.Pass).Select(result => result.Limit);
         _breachedExact = [.. unmet.Where(limit => campaign.Limits[limit].IsExact)];
 
-        Caption = $"{_limit.Label}, limit {_limit.LimitText}, estimated on {DescribePaths()}";
+        Caption = $"{_limits[map.Limit].Label}, limit {_limits[map.Limit].LimitText}, estimated on {DescribePaths()}";
         ColumnTitle = _phrases.Describe(map.Columns, level: null);
         RowTitle = map.Rows is null ? "" : _phrases.Describe(map.Rows, level: null);
         Columns = [.. map.Columns.Levels.Select(level => Figures.Compact(_phrases.FormatLevel(map.Columns, level)))];
@@ -73,19 +72,8 @@ public sealed class MapPanel
     }
 
     /// <summary>The explanation of the marks, and of what the map leaves out.</summary>
-    public string Legend
-    {
-        get
-        {
-            var deciding = Enumerable.Range(0, _map.Squares.Length)
-                .Where(index => _map.Squares[index].Length > 0 && IsDecidedByOther(index))
-                .Select(index => _campaign.Limits[FindMark(index).Limit].Measure);
-            var others = deciding.Distinct().Select(measure => MeasureLabels.Get(_campaign, measure)).ToList();
-            var other = others.Count > 0 ? $", {OtherLimit} the limit on {Prose.List(others)}" : "";
-            return $"[ ] your scenario, ? too close to call, {Over} breach{other}. "
-                + "Peak losses, all other shocks, no stress cases.";
-        }
-    }
+    public static string Legend =>
+        $"[ ] your scenario, ? too close to call, {Over} breach. Peak losses, all other shocks, no stress cases.";
 
     /// <summary>The map as a table, whose first heading is the title of the rows.</summary>
     public TextTable Table =>
@@ -125,21 +113,29 @@ public sealed class MapPanel
             return new TextValue("error", Verdict.Undecided);
         }
 
-        var verdict = FindMark(index).Verdict;
+        var deciding = FindMark(index);
+        var verdict = deciding.Verdict;
         var mark = verdict switch
         {
             Verdict.Pass => "",
             Verdict.Fail => $" {Over}",
             _ => " ?",
         };
-        var figure = _limit.FormatSampled(square[_map.Limit]);
-        var text = Figures.Compact(figure) + mark;
-        text += IsDecidedByOther(index) ? OtherLimit : "";
+
+        // A marked square never shows a figure that is within its limit.
+        var shown = IsDecidedByOther(index) ? deciding.Limit : _map.Limit;
+        var name = shown == _map.Limit ? "" : $" {GetName(_limits[shown])}";
+        var text = Figures.Compact(_limits[shown].FormatSampled(square[shown])) + mark + name;
         Verdict? colour = _breachedExact.Length == 0 ? verdict : null;
         var isTested = row == TestedRow && column == _map.Columns.Tested;
         return new TextValue(isTested ? $"[{text}]" : text, colour) { IsTested = isTested };
     }
 
+    private string GetName(Metric limit) => _limits.Count(other => other.ShortLabel == limit.ShortLabel) > 1
+        ? SettingLabels.ToLowerCase(limit.Label)
+        : limit.ShortLabel;
+
     private bool IsDecidedByOther(int square) =>
-        _map.Evaluate(_campaign, square)[_map.Limit].Verdict != FindMark(square).Verdict;
+        FindMark(square).Verdict is not Verdict.Pass and var mark
+        && _map.Evaluate(_campaign, square)[_map.Limit].Verdict != mark;
 }

@@ -47,9 +47,16 @@ internal static class PathStress
     private static string DescribeSize(ComponentKind kind, double[] values)
     {
         var sizes = kind.Parameters.Zip(values)
-            .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info))
-            .Select(p => $"{DisplayNames.FromIdentifier(p.First.Name)} {QuantityFormat.Input(p.Second, p.First.Unit)}");
-        return string.Join(", ", sizes);
+            .Where(p => p.First.Unit is { } unit && !unit.IsCompatibleWith(Second.Info));
+        return string.Join(", ", sizes.Select(p => Describe(p.First, p.Second)));
+    }
+
+    /// <remarks>A count whose default is its upper bound stands for all, however many the target has.</remarks>
+    private static string Describe(ParameterInfo parameter, double value)
+    {
+        var name = DisplayNames.FromIdentifier(parameter.Name);
+        var isAll = parameter.IsInteger && value == parameter.High && value == parameter.Default;
+        return isAll ? $"all {name}" : $"{name} {QuantityFormat.Input(value, parameter.Unit)}";
     }
 
     private static string Text(string name, string[] targets, string size, double severity)

@@ -48,7 +48,7 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
             current: {bridge.bucketCapacity: 190M USD, bridge.bucketRate: 190M USD/d}
             presets:
               proposal: {bridge.bucketCapacity: {{capacity}} USD, bridge.bucketRate: {{dailyRefill}} USD/d}
-            limits: [bridge.quorumLoss < 30M USD, bridge.delayMax.p90 < 12h]
+            limits: [bridge.quorumLoss < 30M USD, bridge.delayMax.p90 < 12h, bridge.annualLoss < 5M USD]
             """);
 
         var wait = Replay(capacity, dailyRefill);

@@ -45,6 +45,14 @@ public sealed class GuidanceTests : IDisposable
         Assert.Contains(text, result.Out, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_name_of_a_family_suggests_all_its_kinds()
+    {
+        var result = await ValidateAsync(Start + "    x: {kind: bridge}");
+
+        Assert.Matches("choose one of .*light-client-bridge, .*multisig-bridge, optimistic-bridge", result.Error);
+    }
+
     [Theory]
     [InlineData("chainlink", "push-feed")]
     [InlineData("uniswap-v3", "concentrated-liquidity-venue")]

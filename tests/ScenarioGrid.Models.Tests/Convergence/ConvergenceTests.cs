@@ -31,6 +31,7 @@ public class ConvergenceTests
     }
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void Every_known_failure_and_setup_belongs_to_a_kind() =>
         Assert.Empty(KnownFailures.Kinds.Concat(ConvergenceSetups.Kinds).Except(Catalog.Components.Keys));
 }

@@ -3,6 +3,7 @@ using ScenarioGrid.Models.Shocks;
 
 namespace ScenarioGrid.Models.Tests.Shocks;
 
+[Trait("Covers", "EveryKind")]
 public class PricePathTests
 {
     private const double Hour = 3600;

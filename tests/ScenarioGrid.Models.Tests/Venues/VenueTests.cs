@@ -5,6 +5,7 @@ using ScenarioGrid.Models.Venues;
 namespace ScenarioGrid.Models.Tests.Venues;
 
 /// <summary>Tests of the ports that every venue offers to routers, lenders, oracles and attackers.</summary>
+[Trait("Covers", "EveryKind")]
 public class VenueTests
 {
     public static TheoryData<string> Kinds =>

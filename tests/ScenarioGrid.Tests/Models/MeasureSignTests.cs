@@ -4,6 +4,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Tests.Models;
 
 /// <summary>Tests of the declared signs of all measures. The common properties check values against them.</summary>
+[Trait("Covers", "EveryKind")]
 public class MeasureSignTests
 {
     /// <summary>Losses and costs net of gains, which are negative for a gain.</summary>

@@ -7,6 +7,7 @@ using ScenarioGrid.Reporting.Reference;
 namespace ScenarioGrid.Tests.Models;
 
 /// <summary>Tests that no kind adds a safeguard or has a slot that a campaign's author cannot know about.</summary>
+[Trait("Covers", "EveryKind")]
 public partial class StatedSystemTests
 {
     /// <summary>The parameters that are named like safeguards but may have a default, grouped by the reason.</summary>

@@ -53,10 +53,12 @@ public class ComponentPropertyTests
         CommonProperties.Verify(Catalog.Shocks[kind], Catalog);
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void No_model_is_left_out_of_the_catalog() => Assert.Empty(Catalog.Skipped);
 
     /// <summary>An input that no component provides would always have its default value.</summary>
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void Every_route_leads_to_a_port_that_some_component_has()
     {
         // A lender with several assets has further ports.
@@ -74,6 +76,7 @@ public class ComponentPropertyTests
 
     /// <summary>With too few paths, a confidence interval ends at the port's bound, which reports then print.</summary>
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void No_port_uses_a_huge_number_in_place_of_an_infinite_bound() => Assert.Empty(
         from kind in Catalog.Components.Values
         from port in kind.Ports
@@ -81,6 +84,7 @@ public class ComponentPropertyTests
         select $"{kind.Name}.{port.Name}");
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void Default_parameter_values_satisfy_their_bounds_and_constraints()
     {
         foreach (var kind in Catalog.Components.Values.Concat(Catalog.Shocks.Values))

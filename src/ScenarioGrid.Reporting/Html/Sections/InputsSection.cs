@@ -19,7 +19,7 @@ internal sealed class InputsSection(ReportData data)
         var shocks = _campaign.Shocks.Select(shock => CreateParameters(shock.Name, shock.Kind, shock.Values, []));
         return new ReportSection("inputs", "Inputs")
         {
-            Sentences = [data.Description],
+            Sentences = [.. _campaign.Adjustments.Select(adjustment => $"Adjustment: {adjustment.Text}.")],
             Note = "An assumed value is a default without a source. "
                 + "'scenariogrid explain KIND' prints the equations, parameters and measures of a model.",
             Tables = [CreateSweep(), CreateSchedule(), CreateCorrelations()],

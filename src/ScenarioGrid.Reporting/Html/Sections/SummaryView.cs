@@ -25,6 +25,7 @@ public sealed class SummaryView
     internal SummaryView(ReportData data, SummaryScreen screen, PlottedSweep? sweep)
     {
         Screen = screen;
+        Question = data.Campaign.Description.Trim();
 
         // Another statistic of a limited measure is left out, unless it guided the choice.
         var limits = screen.Summary.Limits;
@@ -45,6 +46,9 @@ public sealed class SummaryView
     }
 
     public SummaryScreen Screen { get; }
+
+    /// <summary>The description of the campaign, in its author's words. It may be empty.</summary>
+    public string Question { get; }
 
     /// <summary>Every limit, and the first objectives.</summary>
     public IReadOnlyList<MetricRow> Rows { get; }

@@ -99,6 +99,7 @@ public class AuthoringCommandTests(SmallRun run)
             StringComparison.Ordinal);
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public async Task Explain_without_a_name_lists_everything()
     {
         using var json = JsonDocument.Parse(

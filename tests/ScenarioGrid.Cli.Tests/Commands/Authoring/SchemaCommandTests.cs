@@ -83,6 +83,7 @@ public class SchemaCommandTests
     }
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public async Task The_schema_in_the_examples_folder_is_up_to_date()
     {
         var committed = await File.ReadAllTextAsync(Repository.Path("examples", "scenariogrid.schema.json"));

@@ -3,6 +3,7 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;
 
+[Trait("Covers", "EveryKind")]
 public class OracleAnswerTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Tests.Parts.Prices;
 
+[Trait("Covers", "EveryKind")]
 public class PriceCheckTests
 {
     [Theory]

@@ -13,6 +13,7 @@ using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Tests.Analysis.Assessment;
 
+[Trait("Covers", "EveryKind")]
 public class UncoveredLossTests
 {
     private static readonly Dictionary<string, double> Amounts = new()

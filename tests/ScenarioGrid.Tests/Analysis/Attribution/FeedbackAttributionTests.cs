@@ -9,6 +9,7 @@ using ScenarioGrid.Tests.Bands;
 
 namespace ScenarioGrid.Tests.Analysis.Attribution;
 
+[Trait("Covers", "EveryKind")]
 public class FeedbackAttributionTests
 {
     private const long HighDebtCell = 1;

@@ -130,8 +130,7 @@ public sealed class StressMapTests
 
         var mildest = map.Rows[0].Values.Skip(1).ToList();
         Assert.Equal((Verdict.Pass, Verdict.Fail), (mildest[0].Verdict, mildest[^1].Verdict));
-        Assert.EndsWith("\u2020", mildest[^1].Text, StringComparison.Ordinal);
-        Assert.Contains("the limit on price (btc)", map.Legend, StringComparison.Ordinal);
+        Assert.Matches(@"^\$[0-9.,k]+ \u2717 price \(btc\)", mildest[^1].Text);
     }
 
     [Theory]

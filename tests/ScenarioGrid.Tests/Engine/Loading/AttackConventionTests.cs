@@ -9,6 +9,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Tests.Engine.Loading;
 
 /// <summary>The roles of attack parameters, the pinning of tactics and the warnings about attacks.</summary>
+[Trait("Covers", "EveryKind")]
 public class AttackConventionTests
 {
     private const string Thieves = "{name: it, at: 1d, attack: challenge-censorship, target: bridge";

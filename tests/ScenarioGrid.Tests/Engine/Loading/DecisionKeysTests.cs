@@ -71,7 +71,7 @@ public class DecisionKeysTests
 
     [Theory]
     [InlineData("  b: maximise twap.lag.p95 worth 4 USD per point", "as a map like {maximise:")]
-    [InlineData("  b: {maximise: twap.lag.p95, worth: $4 per point}", "before 'per' needs an amount of money")]
+    [InlineData("  b: {maximise: twap.lag.p95, worth: 4 EUR per point}", "before 'per' needs an amount of money")]
     [InlineData("  b: {report: twap.lag}", "twap.lag needs a statistic")]
     [InlineData("report: [twap.lag.p95]", "belongs in an entry of 'objectives'")]
     [InlineData("tick: 1m", "belongs under 'scenario'")]

@@ -9,6 +9,7 @@ using ScenarioGrid.Tests.Bands;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>An attack that the end of the scenario cuts short is reported as blocked by the horizon.</summary>
+[Trait("Covers", "EveryKind")]
 public class AttackHorizonScenarioTests
 {
     private const int OnsetHours = 4;

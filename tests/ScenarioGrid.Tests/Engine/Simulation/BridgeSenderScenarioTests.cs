@@ -4,6 +4,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Every kind that sends value over a bridge tries to move 40M USD over every kind that carries it.</summary>
+[Trait("Covers", "EveryKind")]
 public class BridgeSenderScenarioTests
 {
     private const string Still = "fee: 0 bps, turnover: 0 /yr, liquiditySpeed: 0 /yr";

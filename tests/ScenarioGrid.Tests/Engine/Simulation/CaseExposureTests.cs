@@ -11,6 +11,7 @@ using ScenarioGrid.Tests.Analysis.Refinement;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Tests on two bridges of 100M and 50M USD, from which nothing is stolen on any path.</summary>
+[Trait("Covers", "EveryKind")]
 public sealed class CaseExposureTests
 {
     [Theory]

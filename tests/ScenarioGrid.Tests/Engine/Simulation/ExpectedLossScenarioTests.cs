@@ -5,6 +5,7 @@ namespace ScenarioGrid.Tests.Engine.Simulation;
 /// <summary>
 /// The expected loss includes the losses from the scenario's attacks and shocks, without double counting.
 /// </summary>
+[Trait("Covers", "EveryKind")]
 public class ExpectedLossScenarioTests
 {
     private const string StolenKeys = "shock: key-compromise";

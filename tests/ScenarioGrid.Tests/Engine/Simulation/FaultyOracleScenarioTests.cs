@@ -6,6 +6,7 @@ using ScenarioGrid.Tests.Bands;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>A wrong oracle must show in the loss measures of every kind that reads one.</summary>
+[Trait("Covers", "EveryKind")]
 public class FaultyOracleScenarioTests
 {
     private const string FrozenFeed = "{at: 1h, shock: pause, target: feed, for: 30d}";

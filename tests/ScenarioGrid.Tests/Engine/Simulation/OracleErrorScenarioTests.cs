@@ -4,6 +4,7 @@ using ScenarioGrid.Models;
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
 /// <summary>Oracle errors, rate limits and oracles that ignore the market, in whole scenarios.</summary>
+[Trait("Covers", "EveryKind")]
 public class OracleErrorScenarioTests
 {
     private const string Depeg = "{at: 1h, shock: price-jump, market: token, size: -40 %, fall: 0s, recovery: 0s}";

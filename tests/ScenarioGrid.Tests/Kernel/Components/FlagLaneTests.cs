@@ -5,6 +5,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Kernel.Components;
 
+[Trait("Covers", "EveryKind")]
 public class FlagLaneTests
 {
     [Fact]

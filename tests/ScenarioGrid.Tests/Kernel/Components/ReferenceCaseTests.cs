@@ -3,6 +3,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Kernel.Components;
 
+[Trait("Covers", "EveryKind")]
 public class ReferenceCaseTests
 {
     private static readonly ReferenceCase Sample = ReferenceCase.Parse(

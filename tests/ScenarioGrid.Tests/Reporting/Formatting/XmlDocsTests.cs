@@ -6,6 +6,7 @@ using ScenarioGrid.Reporting.Reference;
 
 namespace ScenarioGrid.Tests.Reporting.Formatting;
 
+[Trait("Covers", "EveryKind")]
 public class XmlDocsTests
 {
     [Fact]

@@ -69,6 +69,7 @@ public class ProtectiveDefaultTests
     }
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void Every_component_is_searched_in_some_system()
     {
         var instances = SmallSystem.All.SelectMany(system => system.Load().Instances);
@@ -78,6 +79,7 @@ public class ProtectiveDefaultTests
     }
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void A_shock_fades_by_default_exactly_if_it_declares_that()
     {
         // Events have no duration, and their targets keep the damage.
@@ -102,6 +104,7 @@ public class ProtectiveDefaultTests
     }
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void Every_parameter_of_a_defining_mechanism_exists_and_is_explained()
     {
         var glossary = new Glossary(Catalog);

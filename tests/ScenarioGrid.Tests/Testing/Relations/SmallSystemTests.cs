@@ -32,6 +32,7 @@ public class SmallSystemTests
     }
 
     [Fact]
+    [Trait("Covers", "EveryKind")]
     public void Every_kind_with_losses_has_a_limit_in_some_system()
     {
         var limited = SmallSystem.All.SelectMany(system => ListLimitedKinds(system.Load()));
