@@ -93,7 +93,9 @@ public sealed class ComponentKind
     /// <summary>Target slot and stress input of a shock, or null for other kinds.</summary>
     public ShockAttribute? Shock { get; private init; }
 
-    /// <summary>The words and the size of a shock, or null if the kind declares none.</summary>
+    /// <summary>
+    /// The words of an attack, or the words and the size of a shock, or null if the kind declares none.
+    /// </summary>
     public ShockPhraseAttribute? Phrase => Type.GetCustomAttribute<ShockPhraseAttribute>();
 
     /// <summary>The mechanism whose defaults may lower a loss, or null if there is none.</summary>

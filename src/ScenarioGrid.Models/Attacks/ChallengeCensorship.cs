@@ -56,6 +56,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///      claim: 1B USD}
 /// </code></example>
 [Component("challenge-censorship", Family.Attacks)]
+[ShockPhrase("an attacker claims a false state and censors its challengers")]
 [Slot(
     "target",
     "Protocol whose challenges are censored while a false claim is open. A claim that succeeds is a theft from the "

@@ -42,6 +42,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///   - {at: 1h, attack: double-spend, target: deposits, budget: 15M USD}
 /// </code></example>
 [Component("double-spend", Family.Attacks)]
+[ShockPhrase("an attacker deposits, and then reverses the deposit")]
 [Slot(
     "target",
     "Recipient of the deposit that the attacker reverses. Its confirmations and deposit limit bound the attack. A "

@@ -48,6 +48,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///      budget: 1M USD}
 /// </code></example>
 [Component("stale-price-borrow", Family.Attacks)]
+[ShockPhrase("an attacker borrows against an outdated price")]
 [SameInstance("lending/router/market", "venue/market")]
 [RequiresAnySlot("lending")]
 [Slot(

@@ -101,6 +101,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///      budget: 50M USD}
 /// </code></example>
 [Component("twap-manipulation", Family.Attacks)]
+[ShockPhrase("an attacker trades to move an oracle's price")]
 [Slot(
     "chain",
     "Chain on which the attacker pays for gas. Only the gas price passes. A halt stops the attack only if the "

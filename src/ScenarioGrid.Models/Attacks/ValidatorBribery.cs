@@ -56,6 +56,7 @@ public enum StakeSource
 ///      source: bribed}
 /// </code></example>
 [Component("validator-bribery", Family.Attacks)]
+[ShockPhrase("an attacker bribes validators")]
 [SameInstance("target/market", "venue/market")]
 [Slot(
     "target",

@@ -57,6 +57,7 @@ public enum VoteSource
 ///      venue: token-pool, budget: 50M USD, source: bought}
 /// </code></example>
 [Component("vote-buying", Family.Attacks)]
+[ShockPhrase("an attacker acquires votes to pass a harmful proposal")]
 [SameInstance("market", "venue/market")]
 [Slot(
     "governance",

@@ -71,14 +71,15 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
             // The needs stand in brackets, so they lose their own.
             var needs = Figures.Compact(RoutesBlock.FormatNeeds(route)).Replace(" (", ", ").Replace(")", "");
             var rate = route.AnnualRate is > 0 and var yearly
-                ? $", {Figures.Compact(Figures.FormatSampled(yearly, Fraction.Info))} a year"
+                ? $", at a rate of {Figures.Compact(Figures.FormatSampled(yearly, Fraction.Info))} a year"
                 : "";
             var isCounted = rate.Length > 0 && new CaseFigures(data.Plan, cell.Settings).LimitsAnnualLoss(instance);
             var count = isCounted ? $", counted in {instance}.{ExactFigure.AnnualLoss}" : "";
-            var text = $"About {Dollars(route.Takes)} per theft by {instance} {route.Name} ({needs}){rate}{count}";
+            var text =
+                $"A thief can take about {Dollars(route.Takes)} from {instance} ({route.Name}: {needs}){rate}{count}";
             yield return Caveat(
                 FindingCode.LargestRoute, StillAtRisk, text,
-                "This is the largest listed theft before any shock. One theft can take more.")
+                "This is the mean of the largest listed theft, before any shock. A late alarm lets it take more.")
                 .About($"{instance}.{route.Name}", cell.Index).With("takes", route.Takes)
                 .With("rate", route.AnnualRate);
         }
@@ -110,11 +111,11 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
         var sign = new HorizonCut(data).Sign;
         foreach (var loss in losses)
         {
-            var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? $" in {name}," : ", scenario";
+            var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? $" in {name}" : "";
             var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} "
-                + $"({loss.Measure.Port.DisplayName}{place} ES 99)";
+                + $"({loss.Measure.Port.DisplayName}{place}, mean of the worst 1% of paths)";
             var detail = $"No limit covers {FindingTemplates.NameAsInLimits(loss.Measure.Name)}. "
-                + "Mean of the worst 1 % of paths, without stress cases and up to the horizon.";
+                + "The figure leaves out the stress cases, and stops at the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;
             yield return Caveat(FindingCode.UncoveredLoss, topic, text, detail).About(loss.Measure.Name, cell.Index)
                 .With("mean", loss.Mean).With("es99", loss.ExpectedShortfall) with { Parent = loss.Bearer };

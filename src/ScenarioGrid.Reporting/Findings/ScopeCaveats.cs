@@ -86,7 +86,7 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
             findings.AddRange(ForAll(subjects, Caveat(code, topic, text, detail)));
 
         Add(instances.Where(spec => spec.FilledCaps.Any()), FindingCode.CapsFilled, Assumed,
-            "Any room under a cap is used");
+            "Loans grow until each cap is full");
         var used = instances.IntersectBy(Lenders.SelectMany(GetLinks), spec => spec.Name).ToList();
         var oracles = used.Where(spec => FixedOracles.Contains(spec.Kind.Name));
         FindingTopic GetTopic(InstanceSpec feed) => _change?.ConcernsOracle(feed.Name) == false ? Background : Assumed;
@@ -192,12 +192,12 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         if (_campaign.Instances.Any(spec => spec.Kind.Family is Family.Chains or Family.Rollups)
             && _campaign.Shocks.All(shock => shock.Kind.Name != WellKnownNames.Kinds.ChainHalt))
         {
-            yield return Caveat(FindingCode.HaltNotTested, NotTested, "Chain halt");
+            yield return Caveat(FindingCode.HaltNotTested, NotTested, "A halt of the chain");
         }
 
         if (cell.StressCases.Count == 0)
         {
-            yield return Caveat(FindingCode.StressNotTested, NotTested, "Harsher scenarios");
+            yield return Caveat(FindingCode.StressNotTested, NotTested, "Shocks larger than those above");
         }
 
         var cases = _campaign.StressCases.All;

@@ -10,7 +10,7 @@ internal static class ServiceText
 {
     /// <summary>Returns the title, which names the case: service is measured only in the first.</summary>
     public static string GetTitle(Campaign campaign) =>
-        campaign.NamedCases is [{ Name: [_, ..] name }, ..] ? $"Service in case {name}" : "Service";
+        campaign.NamedCases is [{ Name: [_, ..] name }, ..] ? $"Service level ({name})" : "Service";
 
     /// <summary>Describes how far service falls, for how long, and whether it recovers.</summary>
     public static string Describe(ServiceCurve curve)

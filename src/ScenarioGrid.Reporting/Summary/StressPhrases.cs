@@ -145,7 +145,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         var means = FindResource(attack.Name) is { } resource
             ? $" ({resource.Name} {Figures.FormatDollars(resource.Dollars)})"
             : "";
-        return $"{attack.Kind.Name} attack{means}";
+        return (attack.Kind.Phrase?.Text ?? $"{attack.Kind.Name} attack") + means;
     }
 
     /// <summary>Fills the declared phrase of a shock, apart from its target.</summary>

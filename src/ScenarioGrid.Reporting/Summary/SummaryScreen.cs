@@ -137,7 +137,10 @@ public sealed class SummaryScreen(RunSummary summary)
             var items = summary.Checks.Where(state => state.Outcome != CheckResult.NotChecked)
                 .Select(Describe).OrderBy(item => item.Verdict == Verdict.Pass).ToList();
             var missing = summary.Checks.Count - items.Count;
-            return new LabelledRow("Checks", missing == 0 ? items : [.. items, $"{missing} not made"]);
+            var reason = summary.Reported?.Configuration.Reason ?? summary.Reason;
+            var cause = reason.GetStatus() == RunStatus.Fail ? ", because a limit fails" : "";
+            var label = reason == StatusReason.Checked && missing == 0 ? "Also passes" : "Checks";
+            return new LabelledRow(label, missing == 0 ? items : [.. items, $"{missing} skipped{cause}"]);
         }
     }
 
@@ -166,18 +169,21 @@ public sealed class SummaryScreen(RunSummary summary)
         return new LabelledRow(label, [.. scenario.Stresses.DefaultIfEmpty("No scripted stress")]);
     }
 
-    private static TextValue Describe(CheckState state)
+    private TextValue Describe(CheckState state)
     {
         var name = state.Check switch
         {
-            PassCheck.Losses => "losses limited",
-            PassCheck.Buffers => "funds",
-            PassCheck.Horizon => "later losses",
-            PassCheck.Peak => "peak loss",
-            PassCheck.Routes => "attack routes",
-            PassCheck.Assumptions => "assumed inputs",
-            PassCheck.Confirmation => "fresh paths",
-            var other => ReadingText.GetLabel(other).ToLowerInvariant(),
+            PassCheck.Losses => "with a limit on every loss",
+            PassCheck.Routes => "against other thefts",
+            PassCheck.Coverage => "in every case",
+            PassCheck.Attacks => "against the best attack found",
+            PassCheck.Data => "on recorded data",
+            PassCheck.Buffers => "if a fund runs out",
+            PassCheck.Horizon => $"after the {Prose.Duration(summary.HorizonSeconds)}",
+            PassCheck.Peak => "at each loss's peak",
+            PassCheck.Assumptions => "when assumed inputs vary",
+            PassCheck.Confirmation => "on new paths",
+            _ => "at a finer time step",
         };
         var mark = state is { Outcome: CheckResult.Holds, HasWarning: false } ? Verdict.Pass : Verdict.Undecided;
         return new TextValue($"{ReadingText.GetSymbol(mark)} {name}", mark);

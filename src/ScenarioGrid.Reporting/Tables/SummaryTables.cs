@@ -19,10 +19,10 @@ public static class SummaryTables
             table.Add(new(heading, IsNumeric: true), row => ReadingText.Format(row.Metric, row.Readings[column]));
         }
 
-        table.AddFigures("Limit", row => row.Metric.FormatLimit());
-        table.AddFigures("Used", row => row.Used);
+        table.AddFigures("Your limit", row => row.Metric.FormatLimit());
+        table.AddFigures("Share of limit", row => row.Used);
         table.AddFigures("95% interval", row => row.Metric.FormatInterval(row.Reported));
-        table.AddText("Figure from", row => row.Case);
+        table.AddText("Worst case", row => row.Case);
         return new TextBlock("limits", "Limits and objectives", table.Build(), []);
     }
 
@@ -91,7 +91,7 @@ public static class SummaryTables
 
         var table = new TableBuilder<(int Limit, string Case)>(rows.Distinct());
         table.AddText("Measure", row => summary.Limits[row.Limit].Label);
-        table.AddText("Figure from", row => row.Case);
+        table.AddText("Case", row => row.Case);
         foreach (var column in columns)
         {
             table.Add(

@@ -39,7 +39,8 @@ public sealed record GridView(
 
         Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
-        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". ✗ names the breach." : ".");
+        var caption =
+            sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". Red ones name a limit that they break." : ".");
         var provisional = ReadingText.Describe(StatusReason.NotChecked);
         if (rows.Any(row => row.Squares.Any(square => square.Remark == provisional)))
         {

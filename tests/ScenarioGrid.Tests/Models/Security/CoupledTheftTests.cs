@@ -110,8 +110,10 @@ public class CoupledTheftTests
     [InlineData("bridge.livenessCost.p50 < 1B USD")]
     public async Task An_endless_pause_breaches_a_limit_that_a_short_one_meets(string limit)
     {
-        Assert.Equal(RunStatus.Fail, await AssessAsync(Closed, $"limits=[{limit}]"));
-        Assert.Equal(RunStatus.Pass, await AssessAsync("bridge.pauseTime=1h", $"limits=[{limit}]"));
+        var limits = $"limits=[{limit}, bridge.stolen.p50 < 1B USD, lender.badDebt.p50 < 1B USD]";
+
+        Assert.Equal(RunStatus.Fail, await AssessAsync(Closed, limits));
+        Assert.Equal(RunStatus.Pass, await AssessAsync("bridge.pauseTime=1h", limits));
     }
 
     [Fact]
