@@ -66,7 +66,7 @@ public sealed class Rule : Component
     {
         /// <summary>Length of a step, which formulas read as dt. It must be stated, and is independent of the tick.
         /// </summary>
-        [DisplayName("step")]
+        [DisplayName("step")] [DelaysLosses]
         [Bounds(1, 31_536_000)] public Quantity<Second> Every { get; init; } = new(3600);
 
         /// <summary>The formulas.</summary>

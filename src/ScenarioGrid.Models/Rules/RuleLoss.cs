@@ -5,7 +5,7 @@ public sealed class RuleLoss(RuleFormula formula) : Part, INamingPart
 {
     /// <summary>A loss that the rule's formulas give.</summary>
     [BorneBy("those whom the rule covers")]
-    [Loss] [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+    [Loss] [Peak(nameof(Highest))] [Bounds(0)] public Lane<Usd> Lost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>The highest value of the loss after any step so far.</summary>
     public Lane<Usd> Highest { get; } = Lane.Output<Usd>();

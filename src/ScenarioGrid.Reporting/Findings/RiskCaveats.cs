@@ -113,9 +113,9 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
         {
             var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? $" in {name}" : "";
             var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} "
-                + $"({loss.Measure.Port.DisplayName}{place}, mean of the worst 1% of paths)";
+                + $"({loss.Measure.Port.DisplayName}{place}, worst 1% of paths)";
             var detail = $"No limit covers {FindingTemplates.NameAsInLimits(loss.Measure.Name)}. "
-                + "The figure leaves out the stress cases, and stops at the horizon.";
+                + "The figure is the mean of those paths, without stress cases and up to the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;
             yield return Caveat(FindingCode.UncoveredLoss, topic, text, detail).About(loss.Measure.Name, cell.Index)
                 .With("mean", loss.Mean).With("es99", loss.ExpectedShortfall) with { Parent = loss.Bearer };

@@ -16,6 +16,7 @@ public sealed class TerminalSummary(ReportData data)
     public const int Height = 24;
 
     private const int LabelWidth = 15;
+    private const int MaxStatusWidth = 54;
     private const int BarWidth = 10;
     private const int All = int.MaxValue;
 
@@ -104,7 +105,7 @@ public sealed class TerminalSummary(ReportData data)
             lines.AddRange(LayOut(new TextNote(label, next.Advice) { Command = next.Command }, _layout));
         }
 
-        return [.. lines, .. LayOut(_screen.Checks, Math.Max(2, budget.Findings))];
+        return [.. lines, .. LayOut(_screen.Checks, budget.Findings)];
     }
 
     /// <summary>Lays out lines to paste. They are indented like the items of a section, and never wrapped.</summary>
@@ -121,7 +122,12 @@ public sealed class TerminalSummary(ReportData data)
         var status = StyledText.Concat(badges.Select(StyledText.From));
         var values = new LabelledRow(_screen.Action, [.. _screen.Headline.Select(value => value.ToString())]);
         var rows = _screen.Scenario.Prepend(values).SelectMany(row => LayOut(row, maxLines));
-        return [.. _layout.LayOutParagraph(status, StyledText.Faint(_screen.Scope)), .. rows];
+        var scope = StyledText.Faint(_screen.Scope);
+
+        // Beside two long statuses, the scope would wrap into a narrow column.
+        return status.Length > MaxStatusWidth
+            ? [status, .. _layout.LayOutParagraph("", scope), .. rows]
+            : [.. _layout.LayOutParagraph(status, scope), .. rows];
     }
 
     private List<StyledText> LayOutTable(Budget budget)

@@ -447,7 +447,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var (campaign, inputs) = await campaigns.BindAsync(text, TableSet.Empty, [], _system.Owner);
 
         Assert.Equal(36, inputs.Length);
-        Assert.Equal(45, campaign.Limits.Count);
+        Assert.Equal(47, campaign.Limits.Count);
     }
 
     [Fact]

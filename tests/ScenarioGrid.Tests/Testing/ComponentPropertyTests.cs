@@ -29,7 +29,8 @@ public class ComponentPropertyTests
         var firstScenario = kind == "service-pool" ? 9 : 1;
 
         // The tests of the models check convergence, because some kinds need a setup.
-        CommonProperties.Verify(Catalog.Components[kind], Catalog, firstScenario, checksConvergence: false);
+        var subject = kind == "rule" ? CreateRule() : Catalog.Components[kind];
+        CommonProperties.Verify(subject, Catalog, firstScenario, checksConvergence: false);
     }
 
     [Theory]
@@ -96,5 +97,16 @@ public class ComponentPropertyTests
                 .Where(p => !(p.AllowsNone && p.Default is Quantity.None));
             Assert.Empty(outOfBounds.Select(p => $"{kind.Name}.{p.Name}: its default is out of bounds"));
         }
+    }
+
+    /// <summary>Returns a rule with formulas, because one without any does nothing.</summary>
+    private static ComponentKind CreateRule()
+    {
+        const string Keys = """
+            every: 1h, start: {n: 0}, step: {n: n + signal + event(1 /h)}, measures: {n: mean}, exposure: 9 USD,
+                    losses: {lost: "clamp(n, 0, 9) * 1 USD"}
+            """;
+        var text = Rules.RuleCampaigns.Create(Keys, "  stress: [{at: 1h, shock: signal, rule: r}]");
+        return TestCampaigns.Parse(text).Instances.Single(instance => instance.Name == "r").Kind;
     }
 }

@@ -19,3 +19,4 @@ scenario:
         fixed: all}
 limits:
   - sale.liquidityLoss.p50 < 2M USD
+  - bridge.stolen.p50 < 2M USD

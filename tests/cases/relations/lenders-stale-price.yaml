@@ -19,3 +19,4 @@ scenario:
         speed: 500 USD/s, for: 3h, fixed: all}
 limits:
   - thief.victimLoss.p50 < 1M USD
+  - lending.badDebt.p50 < 1M USD

@@ -18,3 +18,4 @@ scenario:
         collateral: 10M USD, targetMultiple: 2, holdTime: 5m, regime: open-market, rational: false, fixed: all}
 limits:
   - thief.victimLoss.p50 < 1M USD
+  - lending.badDebt.p50 < 1M USD

@@ -17,3 +17,4 @@ scenario:
 limits:
   - rollup.stolen.p50 < 10M USD
   - council.stolen.p50 < 10M USD
+  - rollup.annualLoss < 1B USD

@@ -21,3 +21,4 @@ limits:
   - stake.stolen.p50 < 10M USD
   - bridge.stolen.p50 < 10M USD
   - buyer.victimLoss.p50 < 10M USD
+  - bridge.annualLoss < 1B USD

@@ -55,7 +55,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     [InlineData("WETH.supplyCap: 6250, WETH.frozen: true", Tight, RunStatus.Pass)]
     [InlineData("WETH.supplyCap: 9000", Loose, RunStatus.Pass)]
     [InlineData("USDC.supplyCap: 200000000", Loose, RunStatus.Pass)]
-    [InlineData("WETH.ltv: 82 %", "lending.openCredit.WETH < 5M USD", RunStatus.Pass)]
+    [InlineData("WETH.ltv: 82 %", $"lending.openCredit.WETH < 5M USD, {Loose}", RunStatus.Pass)]
     [InlineData("WETH.supplyCap: 9000", Tight, RunStatus.Fail)]
     [InlineData("WETH.supplyCap: 9000, USDC.liquidationBonus: 1 %", Tight, RunStatus.Fail)]
     [InlineData("WETH.supplyCap: 6250, WETH.ltv: 82 %", Tight, RunStatus.Fail)]
@@ -151,7 +151,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     [Theory]
     [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Loose, "^Pass")]
     [InlineData("USDC.rateSlope: 8 %/yr, WETH.supplyCap: 6250", Tight, "^Pass(?!.*lowers the risk).* breached today")]
-    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", Loose, "^NotTested.* within a month")]
+    [InlineData("USDC.rateSlope: 200 %/yr, WETH.supplyCap: 6250", Loose, "^Open.*change not tested.* within a month")]
     [InlineData("USDC.rateSlope: 8 %/yr", "lending.badDebt.prob < 1 %", "^Fail.*Today fails")]
     public async Task A_change_of_rates_never_lowers_the_risk(string changes, string limits, string pattern)
     {

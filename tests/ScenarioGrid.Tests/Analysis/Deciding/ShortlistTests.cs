@@ -151,6 +151,7 @@ public sealed class ShortlistTests
             store: []
             limits:
               - lending.liquidated.mean < 10M USD
+              - lending.badDebt.p50 < 1B USD
             """);
         var swept = CellRunner.Run(new ScenarioPlan(campaign));
         var results = swept.Select(r => r.Cell == brokenStep ? swept[^1] with { Cell = r.Cell } : r).ToList();

@@ -152,7 +152,8 @@ public sealed class MissingLimitTests
 
         var outcome = new RunOutcome(
             result.Campaign, result.Grid, result.Results, result.Frontier, result.Assessment, new("", "", "", "", ""));
-        var row = new SummaryScreen(new ReportData(outcome with { Evidence = result.Evidence }).Summarise()).Rows[0];
+        var row = new SummaryScreen(new ReportData(outcome with { Evidence = result.Evidence }).Summarise()).Rows
+            .Single(candidate => candidate.Reported.Source == ReadingSource.Assumptions);
 
         // A larger penalty gives buyers a larger discount, so today's terms lose more when the venue refills slowly.
         Assert.All(row.Readings, reading => Assert.Equal(ReadingSource.Assumptions, reading.Source));

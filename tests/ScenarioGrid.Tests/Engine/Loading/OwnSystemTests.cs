@@ -16,6 +16,8 @@ public class OwnSystemTests
     private const string Lenders = ", lenders: [aave, morpho]";
     private const string LaunchRate = ", launchRate: 1M /yr";
 
+    private static readonly (string, string) TheftLimit = ("limits:\n", "limits:\n  - bridge.stolen.p50 < 20M USD\n");
+
     private static readonly string Complete =
         File.ReadAllText(Path.Combine(Corpus.Root, "tests", "cases", "own-system.yaml"));
 
@@ -121,7 +123,7 @@ public class OwnSystemTests
     [InlineData("", RunStatus.Fail)]
     [InlineData(Limits + "immutable: true, ", RunStatus.Pass)]
     public async Task The_system_passes_only_with_a_limit_that_binds_its_signers(string limit, RunStatus expected) =>
-        Assert.Equal(expected, await RunAsync(Edit((NoLimit, limit))));
+        Assert.Equal(expected, await RunAsync(Edit((NoLimit, limit), TheftLimit)));
 
     [Fact]
     [Trait("Length", "Long")]
