@@ -8,7 +8,8 @@ public class ConvergenceTests
 {
     private static readonly ComponentCatalog Catalog = BuiltInComponents.Catalog;
 
-    public static TheoryData<string> Components => [.. Catalog.Components.Keys];
+    /// <remarks>A rule does nothing without formulas. RuleFormulaTests runs some at different ticks.</remarks>
+    public static TheoryData<string> Components => [.. Catalog.Components.Keys.Except(["rule"])];
 
     [Theory]
     [MemberData(nameof(Components))]
