@@ -2,12 +2,12 @@
 version: 1
 campaign: balance
 description: >-
-  A bridge's keys are stolen, and the thief sells or pledges unbacked tokens. Which outflow limit and supply cap contain
-  the loss at the lowest cost, without long waits for honest users? All inputs but the size of the rush are invented.
+  A thief steals a bridge's keys, takes unbacked tokens, sells some and borrows against the rest. Which outflow limit and
+  supply cap contain the loss at the lowest cost, without long waits for honest users? The system and its limits are invented.
 paths: 128
 
 scenario:
-  horizon: 6h
+  horizon: 12h
   tick: 10m                    # the time step
   stressTick: 1m               # the time step around shocks and attacks
   instances:
@@ -26,7 +26,7 @@ scenario:
       limit: token-bucket      # Withdrawals drain a bucket, and wait while it is empty.
       bucketRate: 24M USD/d
       detectionTime: 30m
-      pauseTime: none          # The pause after a theft has no end.
+      pauseTime: none          # The bridge stays closed after a theft. Reopening it would start a run.
     token:
       kind: peg-market
       bridge: bridge
@@ -38,13 +38,13 @@ scenario:
 
     # The token trades in three pools, which share the settings of pool-*. A router balances each order among them.
     pool-*: {kind: constant-product-venue, chain: chain, market: token, refillTime: 5m}
-    pool-a: {liquidity: 8M USD}
-    pool-b: {liquidity: 4M USD}
-    pool-c: {liquidity: 2M USD}
+    pool-a: {liquidity: 24M USD}
+    pool-b: {liquidity: 16M USD}
+    pool-c: {liquidity: 10M USD}
     router: {kind: optimal-router, chain: chain, market: token, venues: [pool-*]}
 
-    # The lender lends ETH against the token. It values the token as ETH, and so ignores a depeg.
-    feed: {kind: push-feed, market: eth}
+    # The lender lends ETH against the token. When the token falls, it liquidates loans through the router.
+    feed: {kind: push-feed, market: token}
     lender:
       kind: cdp-lending
       chain: chain
@@ -82,7 +82,7 @@ labels:
 
 # These limits were chosen to show the trade-off with a clear margin.
 limits:
-  - thief.victimLoss.p95 in theft < 15M USD         # security: holders, pools and the lender together
+  - thief.victimLoss.p95 in theft < 16M USD         # security: holders, pools and the lender together
   - lender.badDebt.p95 in theft < 1.2M USD          # security
   - bridge.delayMax.p95 in busy-day < 7h            # scalability
 

@@ -153,7 +153,10 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     {
         // A case that needed extra paths has rare losses. An estimate needs fewer of them than a confidence bound.
         var fewest = _campaign.Limits.Max(limit => Math.Max(_campaign.Paths, limit.GetFewestPathsToPass() ?? 0));
-        var request = required.Request with { Paths = Math.Max(fewest, required.Request.Paths / 4) };
+        var paths = Math.Max(fewest, required.Request.Paths / 4);
+
+        // An assumed input can raise the peak of a loss that has gone again by the horizon.
+        var request = required.Request with { Paths = paths, MeasuresPeaks = true };
         JointDraws Vary(CaseRequest stated) =>
             new(new VariedCase(_plan, required.Id.StressCase, stated) { Known = Known });
         var continued = ContinuedCase.Create(_campaign, cell, request);

@@ -434,6 +434,10 @@ public enum FindingCode
     /// <remarks>Subject: the measure.</remarks>
     RuleAccrues,
 
+    /// <summary>A rule has a duration that outlasts the horizon, and markets are calm after the horizon.</summary>
+    /// <remarks>Subject: the rule.</remarks>
+    RuleInCalmMarkets,
+
     /// <summary>The simulation merges similar accounts.</summary>
     AccountsMerged,
 

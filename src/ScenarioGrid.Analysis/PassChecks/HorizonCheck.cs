@@ -59,7 +59,8 @@ internal sealed class HorizonCheck : IPassCheck
     private static HorizonTrial CreateTrial(CellInspector inspector, RequiredCase required, bool isTightest)
     {
         var continuation = inspector.GetContinuation(required);
-        var paths = continuation.HasUnfinishedStress ? inspector.Campaign.Paths : FinishedPaths;
+        var hasRandomRule = inspector.Campaign.Instances.Any(instance => instance.Kind.Program?.Draws > 0);
+        var paths = continuation.HasUnfinishedStress || hasRandomRule ? inspector.Campaign.Paths : FinishedPaths;
         return new HorizonTrial(inspector, required, continuation, isTightest ? paths : CellInspector.ScreeningPaths);
     }
 
@@ -156,16 +157,11 @@ internal sealed class HorizonCheck : IPassCheck
         return breaching;
     }
 
-    /// <summary>Follows the rules of a case on a few paths. Returns the first later breach or error, or null.</summary>
+    /// <summary>Follows the rules of a case. Returns the first later breach or error, or null.</summary>
     /// <remarks>No declaration says when a rule's losses occur, so their time has to be searched.</remarks>
     private CaseCheck? FollowRules(HorizonTrial trial)
     {
         var campaign = trial.Inspector.Campaign;
-        if (campaign.Instances.All(instance => instance.Kind.Program is null))
-        {
-            return null;
-        }
-
         var longest = trial with
         {
             Paths = RulePaths,
@@ -173,6 +169,9 @@ internal sealed class HorizonCheck : IPassCheck
                 ? Continuation.CreateLongest(campaign, trial.Case.Request)
                 : trial.Continuation,
         };
+
+        // A rarer breach needs all paths, which can afford only the usual wait.
+        longest = ShowsBreach(longest) ? longest : trial;
         if (!ShowsBreach(longest))
         {
             return null;
@@ -192,7 +191,8 @@ internal sealed class HorizonCheck : IPassCheck
 
     private CaseCheck Examine(HorizonTrial trial, double neededHorizon)
     {
-        if (FollowRules(trial) is { } drained)
+        var hasRules = trial.Inspector.Campaign.Instances.Any(instance => instance.Kind.Program is not null);
+        if (hasRules && FollowRules(trial) is { } drained)
         {
             return drained;
         }

@@ -135,6 +135,15 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     private LaterChange Compare(int limit, Estimate before, Estimate after)
     {
         var spec = Campaign.Limits[limit];
+
+        // A rule's loss on slightly too few paths leaves a percentile at 0, and moves only the end of its interval.
+        var adverseEnd = spec.IsUpper ? after.High : after.Low;
+        if (spec.Evaluate(before).Verdict == Verdict.Pass && spec.Evaluate(after).Verdict == Verdict.Undecided
+            && double.IsFinite(adverseEnd) && GetTerms(limit).Any(IsOfRule))
+        {
+            after = after with { Value = adverseEnd };
+        }
+
         return new LaterChange(Case.Limits[limit].Margin, spec.Evaluate(before), spec.Evaluate(after), after.Value)
         {
             ValueBefore = before.Value,
@@ -176,6 +185,9 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
 
     private bool Settles(int measure) => Inspector.GetPort(Case, measure)
         is { IsCreditLoss: true } or { HasExposure: true } or { Aggregation: Aggregation.Mean };
+
+    private bool IsOfRule(int measure) =>
+        Campaign.Instances[Campaign.Measures[measure].Instance].Kind.Program is not null;
 
     private bool IsSum(int limit) => GetTerms(limit).Count > 1;
 

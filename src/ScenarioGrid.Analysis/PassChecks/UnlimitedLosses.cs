@@ -18,7 +18,8 @@ internal sealed record UnlimitedLoss(RequiredCase Case, LimitSpec Limit, Finding
 /// <summary>The search for the thefts and the bad debt that the cases of one cell show, and no limit covers.</summary>
 /// <remarks>
 /// A case shows a loss if its VaR 95 is above rounding error. After the horizon, only a loss that a control without
-/// stress lacks counts, because random thefts occur in any wait that is long enough.
+/// stress lacks counts, because random thefts occur in any wait that is long enough. A rule without random events
+/// has no such excuse.
 /// </remarks>
 internal sealed class UnlimitedLosses(CellInspector inspector)
 {
@@ -117,11 +118,20 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
             yield return CreateRequest(required, inspector.GetTailPaths(required));
         }
 
-        if (inspector.GetContinuation(required) is { HasUnfinishedStress: true } continuation)
+        if (ListPending(required, losses).Count > 0)
         {
+            var continuation = inspector.GetContinuation(required);
             yield return CreateRequest(required, GetLaterPaths(required)) with { Continuation = continuation };
         }
     }
+
+    /// <summary>Returns the losses that can follow the horizon for another reason than chance.</summary>
+    private List<int> ListPending(RequiredCase required, List<int> losses) =>
+        inspector.GetContinuation(required).HasUnfinishedStress ? losses : losses.FindAll(IsScheduled);
+
+    /// <summary>Returns true for the loss of a rule without random events, which needs no stress to fall due.</summary>
+    private bool IsScheduled(int measure) =>
+        _campaign.Instances[_campaign.Measures[measure].Instance].Kind.Program is { HasRandomEvents: false };
 
     private int GetLaterPaths(RequiredCase required) => Math.Min(LaterPaths, inspector.GetTailPaths(required));
 
@@ -182,11 +192,12 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
 
     private List<Sighting>? FindLater(RequiredCase required, List<int> losses)
     {
-        if (inspector.GetContinuation(required) is not { HasUnfinishedStress: true } continuation)
+        if (ListPending(required, losses) is not [_, ..] pending)
         {
             return [];
         }
 
+        var continuation = inspector.GetContinuation(required);
         List<Sighting>? Simulate(int paths)
         {
             var request = CreateRequest(required, paths) with { Continuation = continuation };
@@ -195,7 +206,7 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
                 return null;
             }
 
-            var shown = ListShown(required, losses, stressed);
+            var shown = ListShown(required, pending, stressed);
             var control = request with { Continuation = continuation with { IsControl = true } };
             return shown.Count > 0 && inspector.Run(control) is [{ Error: null } calm]
                 ? shown.FindAll(sighting => IsStaged(sighting.Measure, stressed, calm))
@@ -211,7 +222,8 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
     /// In a long wait, random thefts reach the tail of the control. The median then shows the stress.
     /// </remarks>
     private bool IsStaged(int measure, CellResult stressed, CellResult control) =>
-        !Shows(control, measure, Tail) || (Shows(stressed, measure, Median) && !Shows(control, measure, Median));
+        IsScheduled(measure) || !Shows(control, measure, Tail)
+        || (Shows(stressed, measure, Median) && !Shows(control, measure, Median));
 
     private bool Shows(CellResult result, int measure, string statistic) =>
         Read(_campaign, result, measure, statistic).Value > Negligible;

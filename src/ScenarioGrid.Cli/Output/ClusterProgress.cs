@@ -59,13 +59,16 @@ internal sealed class ClusterProgress(Terminal terminal)
         Invariant($"DISPUTED: silos disagree on {cells} configurations; list them with: scenariogrid logs {campaign}; ")
         + $"recompute them on a third silo with: scenariogrid retry {campaign}";
 
+    /// <summary>Returns the start of a result hash as the end of a line, or an empty text if there is none.</summary>
+    public static string FormatHash(string? hash) => hash is null ? "" : $", sha256 {hash[..16]}";
+
     /// <summary>Returns the state, cell counts and verdict of a campaign in one line.</summary>
     public static string Summarise(CampaignStatus status)
     {
         var duration = status.EndedMs > 0
             ? $" in {Terminal.FormatDuration((status.EndedMs - status.SubmittedMs) / 1000.0)}"
             : "";
-        var hash = status.ResultHash is { } full ? $", sha256 {full[..16]}" : "";
+        var hash = FormatHash(status.ResultHash);
         var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } text } ? $": {text}" : "";
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";

@@ -1,3 +1,4 @@
+using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -12,11 +13,15 @@ internal static class RunHints
     public static string DescribeWriteError(Exception error) =>
         error is FileInUseException ? error.Message : $"cannot write: {error.Message}; free some disk space";
 
-    /// <summary>Prints the locations of the report and the forum post.</summary>
+    /// <summary>Prints the locations of the report and the forum post, and the command for a replay.</summary>
     public static void PrintNextSteps(RunFolder folder, string message, Terminal terminal)
     {
         terminal.WriteMessage($"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
         terminal.WriteMessage($"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
+        var runs = Path.GetDirectoryName(GetShortPath(folder))!;
+        var isDefault = Path.GetFullPath(runs) == Path.GetFullPath(CommonOptions.DefaultRuns);
+        var command = ShellCommand.Format(isDefault ? ["ui"] : ["ui", "--runs", runs]);
+        terminal.WriteMessage($"replay a path, or try other values: {command}");
     }
 
     /// <summary>Returns the command that resumes a run, wherever its folder is and with its plug-ins.</summary>

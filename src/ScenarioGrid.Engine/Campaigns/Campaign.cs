@@ -47,6 +47,9 @@ public sealed record Campaign
     /// <summary>The changes that fit the campaign to its snapshots.</summary>
     public IReadOnlyList<Adjustment> Adjustments { get; init; } = [];
 
+    /// <summary>The version and the source of each snapshot of a registered instance, in words.</summary>
+    public IReadOnlyList<string> Snapshots { get; init; } = [];
+
     /// <summary>True if an adjustment has made the campaign a draft.</summary>
     public bool HasMaterialAdjustment => Adjustments.Any(adjustment => adjustment.IsMaterial);
 

@@ -37,11 +37,18 @@ public static class SettingLabels
         var kind = campaign.Shocks.FirstOrDefault(shock => shock.Name == owner)?.Kind.Name ?? owner;
         var needsKind = field is "for" or "multiple" && !kind.Contains(owner, StringComparison.Ordinal);
         return campaign.InputLabels.GetValueOrDefault($"{owner}.{field}")
-            ?? Qualify(owner, needsKind ? $"({SplitName(kind)})" : "", name);
+            ?? Qualify(owner, needsKind ? $"({SplitName(kind)})" : "", name, IsInstance(campaign, owner));
     }
 
     /// <summary>Returns a name from a campaign file as a label, such as "ETH depth" for "eth-depth".</summary>
     public static string FromName(string name) => NamePattern.IsGroup(name) ? name : ToSentenceCase(SplitName(name));
+
+    /// <summary>Returns the name of an instance as a label. Only a single word gets capitals, as in "ETH".</summary>
+    /// <remarks>A name such as "pool-a" stays as it is, so that the reader finds it in the file.</remarks>
+    public static string FromInstance(string name) => IsOneWord(name) ? ToSentenceCase(name) : name;
+
+    /// <summary>Returns true if a name consists only of letters.</summary>
+    public static bool IsOneWord(string name) => name.All(char.IsLetter);
 
     /// <summary>Returns a label for use within a sentence. Acronyms and proper names keep their capitals.</summary>
     public static string ToLowerCase(string label)
@@ -72,16 +79,20 @@ public static class SettingLabels
     }
 
     /// <summary>Returns the label of a setting with its owner, such as "Perps initial margin".</summary>
-    internal static string GetQualified(Axis axis) => Qualify(axis.Owner, "", GetName(axis.Field, axis.Setting));
+    internal static string GetQualified(Axis axis) => Qualify(
+        axis.Owner, "", GetName(axis.Field, axis.Setting), axis.Target is AxisTarget.Instance or AxisTarget.Slot);
+
+    private static bool IsInstance(Campaign campaign, string name) =>
+        campaign.Instances.Any(instance => instance.Name == name);
 
     private static Axis? FindAssumedGroup(Campaign campaign, IReadOnlyList<string> owners, string field) =>
         campaign.Assumptions.FirstOrDefault(
             axis => axis.Group?.Count == owners.Count && owners.All(owner => axis.Sets($"{owner}.{field}")));
 
-    private static string Qualify(string owner, string kind, string name)
+    private static string Qualify(string owner, string kind, string name, bool isInstance)
     {
         var words = name.Split(' ');
-        if (words.Length > MaxWordsAfterOwner || NamePattern.IsGroup(owner))
+        if (words.Length > MaxWordsAfterOwner || NamePattern.IsGroup(owner) || (isInstance && !IsOneWord(owner)))
         {
             return $"{ToSentenceCase(name)} ({owner})";
         }

@@ -27,7 +27,7 @@ public static class CampaignFile
         "version", "campaign", "description", "seed", "paths", "scenario", "sweep", "presets", "uncertainties",
         "current", "change", "labels", "measures", "costs", "objectives", "limits", "extraPaths",
         "exhaustive", "draft", "missing", AssumptionBinder.Key, IncludedFiles.Key, StoredMeasures.Key,
-        CampaignAdjustments.Key, "peaks", GoalBinder.Key,
+        CampaignAdjustments.Key, InstanceReferences.SnapshotsKey, "peaks", GoalBinder.Key,
     ];
 
     private static readonly string[] ScenarioKeys =
@@ -131,6 +131,7 @@ public static class CampaignFile
             IsDraft = header.IsDraft,
             MissingInputs = header.MissingInputs,
             Adjustments = header.Adjustments,
+            Snapshots = header.Snapshots,
             InputLabels = inputLabels,
             Goals = goals,
             Grid = clock.ProvisionalGrid,
@@ -172,7 +173,8 @@ public static class CampaignFile
         string[] missingInputs = [.. missing];
         var adjustments = CampaignAdjustments.Read(map, keys);
         var isDraft = keys.Switch(map, "draft") || missingInputs.Length > 0 || adjustments.Exists(a => a.IsMaterial);
-        return new(name, keys.OptionalText(map, "description") ?? "", isDraft, missingInputs, adjustments);
+        var description = keys.OptionalText(map, "description") ?? "";
+        return new(name, description, isDraft, missingInputs, adjustments, InstanceReferences.ReadOrigins(map, keys));
     }
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
@@ -373,5 +375,6 @@ public static class CampaignFile
 
     /// <summary>The keys that describe a campaign and do not affect its results.</summary>
     private sealed record Header(
-        string Name, string Description, bool IsDraft, string[] MissingInputs, List<Adjustment> Adjustments);
+        string Name, string Description, bool IsDraft, string[] MissingInputs, List<Adjustment> Adjustments,
+        string[] Snapshots);
 }

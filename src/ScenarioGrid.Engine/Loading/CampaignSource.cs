@@ -152,7 +152,7 @@ public sealed class CampaignSource
         }
 
         var text = FormatOrigin(tables, imported) + campaign.Text;
-        if (isComposed || _includedFiles.Origin.Count > 0)
+        if (isComposed || _includedFiles.Origin.Count + campaign.Snapshots.Count > 0)
         {
             // The merged text is stored and read again, so the size limits of a single file apply to it.
             SpecReader.Read($"{_file} with its included files", Encoding.UTF8.GetBytes(text), problems);
@@ -179,10 +179,14 @@ public sealed class CampaignSource
     {
         SpecMap? Apply(SpecMap root, string[] settings) =>
             settings.Length > 0 ? CampaignOverrides.Apply(_file, root, settings, _catalog, problems) : root;
-        return Apply(_root, [.. overrides.Where(ChangesIncludes)]) is { } own
-            && _includedFiles.Merge(own, problems) is { } merged
-            ? Apply(merged, [.. overrides.Where(text => InstanceReferences.IsChangedBy(text, merged))])
-            : null;
+        if (Apply(_root, [.. overrides.Where(ChangesIncludes)]) is not { } own
+            || _includedFiles.Merge(own, problems) is not { } merged)
+        {
+            return null;
+        }
+
+        var root = InstanceReferences.ReplaceDefinitions(merged, overrides, _catalog);
+        return Apply(root, [.. overrides.Where(text => InstanceReferences.IsChangedBy(text, root))]);
     }
 
     /// <summary>Returns the comments that name the files from which the text and its tables were made.</summary>

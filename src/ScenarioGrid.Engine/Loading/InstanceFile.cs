@@ -73,7 +73,10 @@ public sealed record InstanceFile(
         var omitted = slots.Count > 0 ? $" The campaign must set {string.Join(", ", slots)}, which were left out." : "";
         var warnings = (keys.OptionalList(root, "warnings")?.Items ?? [])
             .Select(item => keys.As<SpecScalar>(item, "warnings", "a list of texts")?.Text ?? "");
-        var description = (keys.OptionalText(root, "description") + omitted).Trim();
+
+        // The description of a campaign is its question, which says nothing about the source of one instance.
+        var source = root.TryGet("limits", out _) ? null : keys.OptionalText(root, "description");
+        var description = (source + omitted).Trim();
         var text = CampaignOverrides.ToYaml(definition).ReplaceLineEndings("\n");
         return new InstanceFile(text, set, description, [.. warnings, .. fileWarnings]);
     }

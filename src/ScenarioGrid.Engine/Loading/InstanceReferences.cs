@@ -19,6 +19,9 @@ public sealed class InstanceReferences
     internal const string VersionKey = "version";
     internal const string AsOfKey = "asOf";
 
+    /// <summary>The top-level key under which a stored campaign records where its snapshots come from.</summary>
+    internal const string SnapshotsKey = "snapshots";
+
     private const string Code = "FROM";
 
     private static readonly string[] Keys = [FromKey, VersionKey, AsOfKey];
@@ -84,10 +87,42 @@ public sealed class InstanceReferences
         instance.TryGet(FromKey, out _) && !instance.TryGet("kind", out _);
 
     /// <summary>Returns whether an override, such as <c>aave.version=3</c>, changes a reference.</summary>
-    internal static bool IsChangedBy(string setting, SpecMap root)
+    internal static bool IsChangedBy(string setting, SpecMap root) =>
+        FindEntries(root).Any(entry => Keys.Any(key => Sets(setting, entry.Key, key)));
+
+    /// <summary>
+    /// Turns the instances for which an override such as <c>bridge.from=wormhole</c> names a snapshot into references.
+    /// They keep only their slots, because any parameter would take precedence over the snapshot's.
+    /// </summary>
+    internal static SpecMap ReplaceDefinitions(SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog)
     {
-        var name = setting.Split('=')[0].Replace("scenario.instances.", "", StringComparison.Ordinal);
-        return FindEntries(root).Any(entry => Keys.Any(key => NamePattern.Covers(name, $"{entry.Key}.{key}")));
+        var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
+        foreach (var entry in IncludedFiles.FindInstances(root)?.Entries ?? [])
+        {
+            if (entry.Value is not SpecMap instance
+                || !overrides.Any(setting => Sets(setting, entry.Key, FromKey))
+                || !instance.TryGet("kind", out var name)
+                || catalog.Components.GetValueOrDefault(IncludeMerger.Format(name)) is not { } kind
+                || kind.IndexOf(FromKey) >= 0)
+            {
+                continue;
+            }
+
+            var slots = InstanceDefinition.GetSlotKeys(kind);
+            var reference = instance.CopyUnder(null, instance.Path);
+            reference.Append(new SpecEntry(FromKey, entry.Line, entry.Column, name));
+            instance.Entries.Where(own => slots.Contains(own.Key)).ToList().ForEach(reference.Append);
+            changes[ScenarioTree.InstancePrefix + entry.Key] = reference;
+        }
+
+        return changes.Count == 0 ? root : CampaignOverrides.Copy(root, changes);
+    }
+
+    /// <summary>Returns the sentences under <see cref="SnapshotsKey"/>, and reports those that are no text.</summary>
+    internal static string[] ReadOrigins(SpecMap root, KeyReader keys)
+    {
+        var items = keys.OptionalList(root, SnapshotsKey)?.Items ?? [];
+        return [.. items.Select(item => keys.As<SpecScalar>(item, "a snapshot", "text")?.Text).OfType<string>()];
     }
 
     /// <summary>Reports each reference, for a caller that has no registry. Returns whether there is any.</summary>
@@ -174,7 +209,8 @@ public sealed class InstanceReferences
 
         _caps.Clear();
         var errorsBefore = problems.Count;
-        var notes = new List<string>();
+        var origins = new List<string>();
+        var warnings = new List<string>();
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         foreach (var entry in FindEntries(root))
         {
@@ -184,7 +220,12 @@ public sealed class InstanceReferences
             {
                 changes[$"scenario.instances.{entry.Key}"] = Combine(instance, map, problems);
                 _caps.Add(new RegisteredCaps(entry.Key, instance, map));
-                notes.AddRange(Describe(entry, snapshot, map, problems));
+                origins.Add(DescribeOrigin(entry, snapshot, map));
+                foreach (var warning in snapshot.Warnings)
+                {
+                    problems.WarnAbout(entry.Value, "INPUT_DATA", entry.Key, name => $"{name}: {warning}");
+                    warnings.Add($"Warning: {warning}");
+                }
             }
         }
 
@@ -193,7 +234,26 @@ public sealed class InstanceReferences
             return null;
         }
 
-        return changes.Count == 0 ? root : IncludedFiles.AppendNotes(CampaignOverrides.Copy(root, changes), notes);
+        if (changes.Count == 0)
+        {
+            return root;
+        }
+
+        var list = new SpecList(null, SnapshotsKey, root.File, root.Line, root.Column);
+        foreach (var origin in ReadOrigins(root, new KeyReader(problems)).Concat(origins))
+        {
+            list.Append(new SpecScalar(null, "", root.File, root.Line, root.Column, origin, isPlain: false, 0));
+        }
+
+        // A warning about the data belongs beside the question, where every reader sees it.
+        changes[SnapshotsKey] = list;
+        return IncludedFiles.AppendNotes(CampaignOverrides.Copy(root, changes), warnings);
+    }
+
+    private static bool Sets(string setting, string instance, string key)
+    {
+        var name = setting.Split('=')[0].Replace(ScenarioTree.InstancePrefix, "", StringComparison.Ordinal);
+        return NamePattern.Covers(name, $"{instance}.{key}");
     }
 
     private static SpecMap? Parse(string text, DiagnosticBag problems) =>
@@ -260,9 +320,8 @@ public sealed class InstanceReferences
         return new IncludeMerger(problems, firstTakesPrecedence: true).MergeAll(own, definition);
     }
 
-    /// <summary>Returns the sentences for the campaign's description, and reports the snapshot's warnings.</summary>
-    private static List<string> Describe(
-        SpecEntry entry, ResolvedInstance snapshot, SpecMap definition, DiagnosticBag problems)
+    /// <summary>Returns the version of a snapshot, the values that the campaign replaces, and its source.</summary>
+    private static string DescribeOrigin(SpecEntry entry, ResolvedInstance snapshot, SpecMap definition)
     {
         List<string> notes = [$"The instance {entry.Key} is {snapshot.Origin}."];
         var registered = InstanceDefinition.Flatten(definition);
@@ -280,13 +339,7 @@ public sealed class InstanceReferences
             notes.Add(snapshot.Description);
         }
 
-        foreach (var warning in snapshot.Warnings)
-        {
-            problems.WarnAbout(entry.Value, "INPUT_DATA", entry.Key, name => $"{name}: {warning}");
-            notes.Add($"Warning: {warning}");
-        }
-
-        return notes;
+        return string.Join(' ', notes);
     }
 
     private ResolvedInstance? Resolve(SpecMap instance, DiagnosticBag problems)

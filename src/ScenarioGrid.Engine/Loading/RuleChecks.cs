@@ -87,7 +87,8 @@ internal static class RuleChecks
     /// <summary>Refuses a limit that would escape the checks which only a declared loss gets.</summary>
     private static string? CheckLimit(Campaign campaign, LimitSpec limit, MeasureSpec measure, int adverseSign)
     {
-        if (measure.Port.IsLoss || campaign.Instances[measure.Instance].Kind.Program is not { } program)
+        var rule = campaign.Instances[measure.Instance];
+        if (measure.Port.IsLoss || rule.Kind.Program is null)
         {
             return null;
         }
@@ -103,9 +104,26 @@ internal static class RuleChecks
             { Aggregation: Aggregation.Min or Aggregation.Max } port when (port.Aggregation == Aggregation.Max) != (
                 adverseSign > 0) =>
                 $"{name} is measured at its best moment; measure it as {(adverseSign > 0 ? "max" : "min")}",
-            _ when program.HasRandomEvents && missesRareEvents =>
+            _ when missesRareEvents && DependsOnChance(campaign, rule) =>
                 $"the {limit.Statistic} of {name} can miss a rare event; limit a percentile, or make it a loss",
             _ => null,
         };
+    }
+
+    /// <summary>Returns true if a rule, or one that it reads however indirectly, draws random numbers.</summary>
+    /// <remarks>Noise counts too, because a threshold turns it into a rare event.</remarks>
+    private static bool DependsOnChance(Campaign campaign, InstanceSpec rule)
+    {
+        // A rule reads only earlier ones, so one pass from the last to the first finds them all.
+        HashSet<string> sources = [rule.Name];
+        foreach (var instance in campaign.Instances.Reverse())
+        {
+            if (sources.Contains(instance.Name) && instance.Kind.Program is { } program)
+            {
+                sources.UnionWith(program.Reads.Select(link => link.Instance));
+            }
+        }
+
+        return campaign.Instances.Any(instance => sources.Contains(instance.Name) && instance.Kind.Program?.Draws > 0);
     }
 }

@@ -64,7 +64,11 @@ internal static class StoredMeasures
         }
 
         HashSet<int> used = [.. listed, .. campaign.CriterionStatistics().Select(criterion => criterion.Measure)];
-        var needed = campaign.Measures.Index().Where(measure => IsNeeded(campaign, measure.Item));
+
+        // The picture of a theft shows how the venues share its sales.
+        var showsTheft = campaign.Instances.Any(spec => spec.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true));
+        var needed = campaign.Measures.Index().Where(
+            measure => IsNeeded(campaign, measure.Item) || (showsTheft && measure.Item.Port.Name == Ports.Volume));
         used.UnionWith(needed.Select(measure => measure.Index));
         return CampaignMeasures.Keep(campaign, used);
     }

@@ -72,11 +72,16 @@ public sealed partial class CampaignSchema
                 ["description"] = "Facts that the sources lack. With any of them, the run is at best open.",
             }),
             (CampaignAdjustments.Key, Adjustments()),
+            (InstanceReferences.SnapshotsKey, List(new JsonObject
+            {
+                ["type"] = "string",
+                ["description"] = "The version and the source of a snapshot. The program writes this list.",
+            })),
             ("seed", Integer(0, long.MaxValue, "Seed of all random numbers.")),
             ("paths", Paths()),
             ("extraPaths", ExtraPaths()),
             ("peaks", Switch("Measure each limited loss that can shrink at its peak, instead of at the end.")),
-        ("exhaustive", Switch("Evaluate every configuration in full, even if it clearly fails after few paths.")),
+            ("exhaustive", Switch("Evaluate every configuration in full, even if it clearly fails after few paths.")),
             (IncludedFiles.Key, Include()),
             ("scenario", Scenario()),
             ("sweep", Sweep()),

@@ -31,7 +31,7 @@ internal static class OracleChoices
                 .ToDictionary(kind => kind.Name, kind => Declare(kind, slots, market));
             string[] choices = [.. declarations.Keys.Union([oracle.Kind.Name]).Order(StringComparer.Ordinal)];
             var path = ScenarioTree.InstancePrefix + oracle.Name;
-            var label = SettingLabels.FromName(oracle.Name);
+            var label = SettingLabels.FromInstance(oracle.Name);
             if (choices.Length > 1)
             {
                 yield return new WhatIfInput(InputGroup.Oracles, $"{oracle.Name}.kind", label, oracle.Kind.Name)

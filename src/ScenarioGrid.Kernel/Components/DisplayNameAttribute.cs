@@ -15,6 +15,9 @@ public sealed class DisplayNameAttribute(string text) : Attribute
     /// </summary>
     public bool IsEvent { get; init; }
 
-    /// <summary>The text for a parameter's value of 0 if that is not meant literally, such as "one block".</summary>
+    /// <summary>
+    /// The text for a parameter's value of 0 if that is not meant literally, such as "one block". For a flag that is
+    /// normally true, it is the text with which a timeline reports that the flag is false.
+    /// </summary>
     public string? Zero { get; init; }
 }

@@ -115,6 +115,9 @@ public static class WellKnownNames
 
         /// <summary>Loss that an attack causes to its victims.</summary>
         public const string VictimLoss = "victimLoss";
+
+        /// <summary>Value that a venue has traded.</summary>
+        public const string Volume = "volume";
     }
 
     /// <summary>Names of parameters.</summary>

@@ -61,7 +61,7 @@ namespace ScenarioGrid.Models.Attacks;
 ///      venue: bridged-pool, sellImpact: 2 %}
 /// </code></example>
 [Component("stolen-funds-sale", Family.Attacks)]
-[ShockPhrase("the thief cashes out the stolen tokens")]
+[ShockPhrase("the thief sells the tokens or borrows against them")]
 [MaxCount("lenders", LenderOffers.MaxLenders)]
 [SameInstance("target", "market/bridge")]
 [SameInstance("market", "venue/market")]

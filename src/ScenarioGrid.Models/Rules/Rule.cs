@@ -90,13 +90,14 @@ public sealed class Rule : Component
     /// <summary>Sum of the severities of the shocks of the kind signal that are under way.</summary>
     [StartsLoss] public Lane<Number> Signal { get; } = Lane.StressInput<Number>(0);
 
-    /// <summary>The lowest signal since the latest step, including the one that the step saw.</summary>
-    public Lane<Number> SeenSignal { get; } = Lane.State<Number>();
+    /// <summary>The signal in the previous tick.</summary>
+    public Lane<Number> PreviousSignal { get; } = Lane.State<Number>();
 
-    /// <summary>
-    /// The highest signal that began after the latest step. The next step sees it even if it has ended.
-    /// </summary>
-    public Lane<Number> PendingSignal { get; } = Lane.State<Number>();
+    /// <summary>The lowest signal since the latest step, including the one at that step.</summary>
+    public Lane<Number> LowestSignal { get; } = Lane.State<Number>();
+
+    /// <summary>Sum of the signals that began after the latest step, whether or not they have ended.</summary>
+    public Lane<Number> NewSignals { get; } = Lane.State<Number>();
 
     /// <summary>Number of the first formula with an invalid result, counted from 1, or 0 if there was none.</summary>
     public Lane<Number> FaultyFormula { get; } = Lane.State<Number>();
@@ -180,6 +181,7 @@ public sealed class Rule : Component
             Outputs[output].Sent.Span.Clear();
         }
 
+        TrackSignal();
         var earlier = CountSteps(tick.Start);
         var last = Math.Max(CountSteps(tick.End), 1);
         earlier = tick.IsFirst ? 0 : Math.Max(earlier, 1);
@@ -195,7 +197,6 @@ public sealed class Rule : Component
         // Losses and settings also follow their inputs between steps.
         if (last == earlier)
         {
-            KeepSignal();
             ObserveMeasures(earlier: 0);
             UpdateLosses(tick);
         }
@@ -242,24 +243,26 @@ public sealed class Rule : Component
 
     private static Span<Vec> GetVectors(Lane lane) => MemoryMarshal.Cast<double, Vec>(lane.Span);
 
+    private void TrackSignal()
+    {
+        for (var i = 0; _program.ReadsSignal && i < Signal.Vectors; i++)
+        {
+            NewSignals[i] += Vec.Max(Signal[i] - PreviousSignal[i], 0);
+            LowestSignal[i] = Vec.Min(LowestSignal[i], Signal[i]);
+            PreviousSignal[i] = Signal[i];
+        }
+    }
+
+    /// <summary>Gives a step the present signal, plus each one that began and ended since the latest step.</summary>
     private void PassSignal()
     {
         var register = _machine![_program.SignalRegister];
         for (var i = 0; _program.ReadsSignal && i < register.Length; i++)
         {
-            register[i] = Vec.Max(Signal[i], PendingSignal[i]);
-            SeenSignal[i] = Signal[i];
-            PendingSignal[i] = 0;
-        }
-    }
-
-    /// <summary>Keeps a signal for the next step, so that one which falls between two steps is not lost.</summary>
-    private void KeepSignal()
-    {
-        for (var i = 0; i < Signal.Vectors; i++)
-        {
-            SeenSignal[i] = Vec.Min(SeenSignal[i], Signal[i]);
-            PendingSignal[i] = Vec.Max(PendingSignal[i], Vec.Where(Signal[i] > SeenSignal[i], Signal[i]));
+            var ended = NewSignals[i] - (Signal[i] - LowestSignal[i]);
+            register[i] = Signal[i] + Vec.Max(ended, 0);
+            LowestSignal[i] = Signal[i];
+            NewSignals[i] = 0;
         }
     }
 

@@ -6,8 +6,8 @@ namespace ScenarioGrid.Models.Shocks;
 /// <code>
 /// signal(t) = severity while t &lt; for, then 0
 /// </code>
-/// <para>Several signals to one rule add up. One that begins and ends between two steps is seen by the next
-/// step.</para>
+/// <para>Several signals to one rule add up. Those that begin and end between two steps are added to the
+/// next step.</para>
 /// <para>Source: the author of the rule, whose formulas give the signal its meaning.</para>
 /// </remarks>
 /// <example><code>
@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: signal, rule: fund, for: 2d}
 /// </code></example>
 [Shock("signal", "rule", "signal")]
-[ShockPhrase("{target} gets its signal")]
+[ShockPhrase("a signal reaches {target}")]
 [MainParameters("for")]
 public sealed class Signal(Signal.Parameters p) : Shock
 {

@@ -14,6 +14,7 @@ public sealed record Chart(string Id, string Title, string Caption, IReadOnlyLis
 [JsonDerivedType(typeof(CartesianPlot), "cartesian")]
 [JsonDerivedType(typeof(ParallelPlot), "parallel")]
 [JsonDerivedType(typeof(SpreadPlot), "spread")]
+[JsonDerivedType(typeof(FlowPlot), "flow")]
 public abstract record Plot
 {
     public string Name { get; init; } = "";
@@ -45,3 +46,21 @@ internal sealed record SpreadLoss(string Name, string Type, double? Before, doub
 
     public bool DependsOnSource { get; init; }
 }
+
+/// <summary>The flow of a theft from its source to the thief, and on to a venue and at most one lender.</summary>
+internal sealed record FlowPlot(
+    FlowNode Source, FlowNode Thief, FlowNode Venue, FlowEdge Theft, FlowEdge Sale, IReadOnlyList<FlowBranch> Pools)
+    : Plot
+{
+    public FlowNode? Lender { get; init; }
+
+    public FlowEdge? Loan { get; init; }
+
+    public FlowEdge? Liquidation { get; init; }
+}
+
+internal sealed record FlowNode(string Name, string Text = "", bool IsLoser = false);
+
+internal sealed record FlowEdge(double Dollars, string Text = "");
+
+internal sealed record FlowBranch(FlowNode Node, double Share);

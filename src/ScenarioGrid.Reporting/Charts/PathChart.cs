@@ -3,10 +3,11 @@ using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>The charts of one path: its main price and its cumulative losses, with marks for its events.</summary>
+/// <summary>The charts of one path: the prices that moved and the losses, with marks for its events.</summary>
 public static class PathChart
 {
     private const int MaxNamedLosses = 5;
+    private const int MaxPrices = 3;
 
     /// <summary>The number of periods of the horizon whose events share a mark.</summary>
     private const int Periods = 20;
@@ -15,11 +16,12 @@ public static class PathChart
     {
         var time = ChartAxis.FromHorizon(path.Horizon);
         AxisMark[] marks = [.. ListEvents(path)];
-        if (path.MainPrice is { } price)
+        foreach (var price in path.MovedPrices.Take(MaxPrices))
         {
+            var name = path.System[price.Instance].Name;
             var axis = ChartAxis.Create("Price", price.Port.Unit, price.Values) with { Scale = ChartScale.Fitted };
             yield return new Chart(
-                "price", $"Price of {path.System[price.Instance].Name}", "The numbers refer to the timeline.",
+                $"price-{name}", $"Price of {name}", "The numbers refer to the timeline.",
                 [new CartesianPlot(time, axis, [CreateLine(path, "Price", price.Values, 0)]) { Marks = marks }]);
         }
 

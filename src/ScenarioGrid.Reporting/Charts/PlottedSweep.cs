@@ -119,7 +119,7 @@ internal sealed class PlottedSweep
     {
         var all = Summary.Counts.Done - Summary.Counts.Errors;
         var source = Summary.Counts.Omitted > 0 ? ", from the most promising" : "";
-        return count < all ? $"{count:N0} of {all:N0} configurations{source}" : $"{count:N0} configurations";
+        return count < all ? $"{count:N0} of {all:N0} configurations{source}" : $"All {count:N0} configurations";
     }
 
     /// <summary>Returns true if the reported configuration changes other parameters, but not this one.</summary>

@@ -71,13 +71,14 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
             }
 
             var parameter = SettingLabels.ToLowerCase(sweep.Summary.Parameters[axis].Label);
-            caption = $"In brackets: {parameter}{(sweep.IsUnchanged(axis) ? ", which stays as today" : "")}.";
+            var isUnchanged = sweep.IsUnchanged(axis);
+            caption = $"The points differ in {parameter}{(isUnchanged ? ", which the advice keeps" : "")}.";
         }
 
         var shown = lines.SelectMany(line => line).ToList();
         ChartSeries[] series = [.. lines.Select(line => CreateSeries(pair, line))];
         var plot = new CartesianPlot(pair.X.CreateAxis(shown), pair.Y.CreateAxis(shown), series);
-        caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " Green: within limits.";
+        caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " The green area meets your limits.";
         caption += PlottedSweep.ExplainColours(shown);
         var hasHollow = series.Any(line => line.Points.Any(point => point.IsHollow == true));
         caption += hasHollow ? PlottedSweep.HollowLegend : "";

@@ -112,8 +112,8 @@ internal sealed class RiskCaveats(ReportData data, EvaluatedCell cell)
         foreach (var loss in losses)
         {
             var place = _campaign.NamedCases[loss.Measure.Case].Name is [_, ..] name ? $" in {name}" : "";
-            var text = $"{sign}{Dollars(loss.ExpectedShortfall)} for {loss.Bearer} "
-                + $"({loss.Measure.Port.DisplayName}{place}, worst 1% of paths)";
+            var text = $"The worst 1% of paths{place} cost {loss.Bearer} {sign}{Dollars(loss.ExpectedShortfall)} "
+                + $"({loss.Measure.Port.DisplayName})";
             var detail = $"No limit covers {FindingTemplates.NameAsInLimits(loss.Measure.Name)}. "
                 + "The figure is the mean of those paths, without stress cases and up to the horizon.";
             var topic = largest.Contains(loss) && _change is not { ChangesOnlyRates: true } ? StillAtRisk : Background;

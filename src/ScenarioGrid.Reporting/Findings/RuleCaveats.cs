@@ -1,8 +1,10 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -30,12 +32,22 @@ internal static class RuleCaveats
         // Such a figure would breach any limit in the end, so its growth without stress is not counted.
         var accruing =
             wait is null ? [] : ListResults(data, cell!).SelectMany(check => check.AccruingLimits).Distinct();
-        foreach (var limit in accruing.Select(index => data.Campaign.Limits[index]).Where(l =>
-            ConcernsRule(data.Campaign, l)))
+        var accruingLimits = accruing.Select(index => data.Campaign.Limits[index]);
+        foreach (var limit in accruingLimits.Where(limit => ConcernsRule(data.Campaign, limit)))
         {
             var name = data.Campaign.Measures[limit.Measure].BaseName;
             var text = $"{name} after the horizon, since it also worsens without stress";
             yield return LabelledFinding.Caveat(FindingCode.RuleAccrues, FindingTopic.NotTested, text).About(name);
+        }
+
+        // An expiry or a delay can meet a price that only a longer horizon would move.
+        var hasMarkets = wait is not null && data.Campaign.Instances.Any(spec => spec.Kind.Family == Family.Markets);
+        foreach (var rule in rules.Where(rule => hasMarkets && OutlastsHorizon(data, cell!, rule)))
+        {
+            var text = $"Price moves after the horizon, while the terms of {rule.Name} still run";
+            yield return LabelledFinding.Caveat(
+                FindingCode.RuleInCalmMarkets, FindingTopic.NotTested, text, "Markets are calm in that time.",
+                "Lengthen the horizon to include them.").About(rule.Name);
         }
 
         if (wait is < Tick.SecondsPerYear and { } seconds)
@@ -45,6 +57,15 @@ internal static class RuleCaveats
                 "A longer wait would take too many steps.", "Raise \"every\" to follow the rules for longer.")
                 .With("wait", wait);
         }
+    }
+
+    /// <summary>Returns true if a rule is connected to others, and has a duration beyond the horizon.</summary>
+    private static bool OutlastsHorizon(ReportData data, EvaluatedCell cell, InstanceSpec rule)
+    {
+        var values = new ScenarioInputs(data.Campaign, cell.Settings).GetValues(rule.Name, rule.Kind, rule.Values);
+        var durations = rule.Kind.Parameters.Zip(values).Where(pair => pair.First.Unit == Second.Info);
+        return rule.Kind.Program is { Reads.Length: > 0 } or { Driven.Length: > 0 }
+            && durations.Any(pair => pair.Second > data.Campaign.Grid.Horizon);
     }
 
     private static bool ConcernsRule(Campaign campaign, LimitSpec limit) =>
@@ -80,7 +101,7 @@ internal static class RuleCaveats
         [
             measures.Count > 0 ? $"gives {Prose.List(measures.Select(port => port.Name))}" : null,
             driven.Length > 0 ? $"drives {Prose.List(driven.Select(link => link.Name))}" : null,
-            wait is { } seconds ? $"tested to {Format(seconds)} after the horizon" : null,
+            wait is { } seconds ? $"tested for {Format(seconds)} more in calm markets" : null,
         ];
         return $"{rule.Name} {string.Join("; ", effects.OfType<string>())}";
     }

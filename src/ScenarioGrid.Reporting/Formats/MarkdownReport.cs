@@ -23,7 +23,7 @@ internal sealed class MarkdownReport : ReportFormat
         List<string> paragraphs = [$"## {Escape(screen.Title)}", Escape(summary.Description), Opening];
         paragraphs.Add(Format([new("Campaign", [summary.Campaign, screen.Scope]), .. screen.Scenario]));
         paragraphs.AddRange(SummaryTables.Limits(screen).Tables.Select(Format));
-        paragraphs.Add(Format([.. screen.Findings, screen.Checks]));
+        paragraphs.Add(Format([.. screen.Victims, .. screen.Findings, screen.Checks]));
         paragraphs.AddRange(evidence.Exposure().Concat(evidence.Specification()).SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
         paragraphs.AddRange(evidence.Appendix(summary).SelectMany(Format));

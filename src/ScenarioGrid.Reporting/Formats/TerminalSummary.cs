@@ -52,6 +52,7 @@ public sealed class TerminalSummary(ReportData data)
         var layout = new TextLayout(Math.Max(width, Width));
         var evidence = new EvidenceBlocks(data);
         List<StyledText> lines = [.. LayOutHead(All), .. LayOut(_screen.Checks, All), .. LayOutMissingLimits(All)];
+        lines.AddRange(_screen.Victims.SelectMany(row => LayOut(row)));
         TextBlock[] blocks = [SummaryTables.Limits(_screen), .. evidence.Specification(), .. evidence.Exposure()];
         foreach (var block in blocks.Concat(evidence.Appendix(_screen.Summary)).Where(block => !block.IsEmpty))
         {
@@ -90,11 +91,14 @@ public sealed class TerminalSummary(ReportData data)
     {
         StyledText[] gap = budget.HasGaps && _screen.Rows.Count > 0 ? [""] : [];
         List<StyledText> lines = [.. LayOutHead(budget.Stresses), .. gap, .. LayOutTable(budget), .. gap];
-        var stressed = _screen.Rows.Where(row => row.Readings.Any(reading =>
+        var stressed = _screen.Rows.Where(row => row.Readings.Append(row.Worst).Any(reading =>
             reading is { StressCase: not null } or { Source: not (ReadingSource.Simulation or ReadingSource.Exact) }));
-        var cases = stressed.GroupBy(row => row.Case, row => row.Metric.ShortLabel)
+        var cases = stressed.GroupBy(row => row.CaseName, row => $"{row.Metric.ShortLabel} {row.WorstFigure}".TrimEnd())
             .Select(alike => $"{alike.Key}: {string.Join(", ", alike.Distinct())}");
         lines.AddRange(LayOut(new LabelledRow("Worst case", [.. cases]), budget.Findings));
+
+        // The victims give way to the findings on a crowded screen.
+        lines.AddRange(_screen.Victims.Take(budget.Findings > 1 ? 1 : 0).SelectMany(row => LayOut(row)));
         var topics = _screen.Findings;
         lines.AddRange(topics.Take(budget.Topics).SelectMany(row => LayOut(row, budget.Findings)));
         var counts = topics.Skip(budget.Topics).Select(row => $"{row.Label} ({row.Items.Count})");
@@ -136,7 +140,7 @@ public sealed class TerminalSummary(ReportData data)
         var byLimit = _screen.Rows.ToLookup(row => row.Metric.Limit is not null);
         MetricRow[] rows = [.. byLimit[true].Take(budget.Limits), .. byLimit[false].Take(budget.Objectives)];
         var table = new TableBuilder<MetricRow>(rows);
-        
+
         // Beside a limit under stress, an objective would otherwise seem to contradict it.
         var isStressed =
             rows.Any(row => row.Reported is { StressCase: not null } or { Source: > ReadingSource.Tactic });

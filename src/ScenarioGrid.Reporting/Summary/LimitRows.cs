@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Summary;
 
@@ -6,15 +7,21 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <param name="Metric">The limit, with the label of the row.</param>
 /// <param name="Read">The function that returns the figure of a configuration.</param>
 /// <param name="Cases">The reported configuration's figures under the conditions of the row.</param>
-internal sealed record LimitRow(Metric Metric, Func<ConfigurationSummary, Reading> Read, IReadOnlyList<Reading> Cases);
+/// <param name="Worst">The reported configuration's worst figure among those that the row stands for.</param>
+internal sealed record LimitRow(
+    Metric Metric, Func<ConfigurationSummary, Reading> Read, IReadOnlyList<Reading> Cases, Reading Worst);
 
 /// <summary>The rows of one limit. Each compares the configurations under the same conditions.</summary>
 /// <remarks>
 /// A check can find a worse figure for one configuration, under conditions that another did not face. The other figure
-/// is then a bound if it is worse anyway. Otherwise the check's figure gets a row of its own.
+/// is then a bound if it is worse anyway. Otherwise the check's figure gets a row of its own, unless it holds and is
+/// hardly worse. It then stands beside the common row as its worst case.
 /// </remarks>
 internal sealed class LimitRows(RunSummary summary, int limit)
 {
+    /// <summary>The share of a limit by which a figure must be worse to deserve a row of its own.</summary>
+    private const double MaterialShare = 0.05;
+
     private readonly Metric _metric = summary.Limits[limit];
     private readonly ConfigurationSummary[] _shown = [.. summary.Columns.Select(column => column.Configuration)];
 
@@ -27,9 +34,12 @@ internal sealed class LimitRows(RunSummary summary, int limit)
             separate.Add(uneven.Source);
         }
 
-        var cases = ListCases(summary.Reported!.Configuration).ToLookup(reading => separate.Contains(reading.Source));
-        var common = new LimitRow(_metric, configuration => ReadCommon(configuration, separate), [.. cases[false]]);
-        return separate.Select(CreateRow).Prepend(common);
+        var reported = summary.Reported!.Configuration;
+        var shown = ReadCommon(reported, separate);
+        var checks = separate.Select(CreateRow).ToLookup(row => IsMinor(row, shown));
+        var worst = checks[true].Select(row => row.Worst).Prepend(shown).MinBy(reading => reading.Margin)!;
+        Reading[] cases = [.. ListCases(reported).Where(reading => !separate.Contains(reading.Source))];
+        return checks[false].Prepend(new LimitRow(_metric, other => ReadCommon(other, separate), cases, worst));
     }
 
     private static bool Lacks(ConfigurationSummary configuration, Reading other) =>
@@ -37,6 +47,12 @@ internal sealed class LimitRows(RunSummary summary, int limit)
 
     private IReadOnlyList<Reading> ListCases(ConfigurationSummary configuration) =>
         configuration.LimitsByCase.ElementAtOrDefault(limit) ?? [configuration.Limits[limit]];
+
+    /// <summary>Returns true if only the reported configuration has a figure, which holds with similar room.</summary>
+    private bool IsMinor(LimitRow check, Reading common) =>
+        check.Worst.Mark == Verdict.Pass && common.Mark == Verdict.Pass
+        && common.Margin - check.Worst.Margin < MaterialShare
+        && _shown.Count(configuration => !check.Read(configuration).IsMissing) == 1;
 
     /// <summary>Returns true if a figure is worse than that of a configuration which escaped its conditions.</summary>
     private bool Misleads(Reading figure, List<ReadingSource> separate) => !figure.IsMissing
@@ -62,6 +78,7 @@ internal sealed class LimitRows(RunSummary summary, int limit)
         Reading Read(ConfigurationSummary configuration) =>
             ListCases(configuration).Where(r => r.Source == source).MinBy(r => r.Slack) ?? Reading.Missing;
         var condition = SettingLabels.ToLowerCase(ReadingText.NameCase(Reading.Missing with { Source = source }));
-        return new LimitRow(_metric with { Label = $"{_metric.Label} ({condition})" }, Read, []);
+        var metric = _metric with { Label = $"{_metric.Label} ({condition})" };
+        return new LimitRow(metric, Read, [], Read(summary.Reported!.Configuration));
     }
 }

@@ -77,14 +77,15 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
         var name = spec.IsExact ? spec.Name : $"{spec.Name}.{statistic}";
         var noun = Prose.Capitalise(Prose.RemoveArticle(MeasureLabels.Get(campaign, measure)));
         var labelled = MeasureLabels.GetStatistic(spec, statistic);
-        var label = spec.IsExact ? noun : $"{noun}, {labelled.GetShortLabel(spec.Port.IsLoss)}";
+        var isValueAtRisk = spec.Port.IsLoss && !HasOtherPercentiles(campaign);
+        var label = spec.IsExact ? noun : $"{noun}, {labelled.GetShortLabel(isValueAtRisk)}";
         return new Metric(name, label, campaign.GetGoal(measure), campaign.GetUnit(measure, statistic))
         {
             ShortLabel = Prose.RemoveArticle(MeasureLabels.GetNoun(campaign, spec)),
             IsExact = spec.IsExact,
             Measure = measure,
             Statistic = statistic,
-            StatisticDefinition = labelled.DefineShortLabel(spec.Port.IsLoss),
+            StatisticDefinition = labelled.DefineShortLabel(isValueAtRisk),
         };
     }
 
@@ -165,6 +166,17 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
             FormatInFull(estimate.Value),
         _ => Format(estimate.Value),
     };
+
+    /// <summary>Returns true if a criterion is a high percentile of something other than a loss.</summary>
+    /// <remarks>"VaR 95" beside "p95" would suggest two different statistics, so such a screen uses only "p95".</remarks>
+    private static bool HasOtherPercentiles(Campaign campaign)
+    {
+        bool IsOtherPercentile(MeasureSpec measure, string name) =>
+            measure is { IsExact: false, Port.IsLoss: false } && MeasureLabels.GetStatistic(measure, name) is var used
+            && used.GetShortLabel(isLoss: true) != used.GetShortLabel(isLoss: false);
+        return campaign.Limits.Any(limit => IsOtherPercentile(campaign.Measures[limit.Measure], limit.Statistic))
+            || campaign.Objectives.Any(goal => IsOtherPercentile(campaign.Measures[goal.Measure], goal.Statistic));
+    }
 
     private string Format(double value, double[] thresholds) => Figures.Compact(value switch
     {

@@ -59,6 +59,9 @@ public sealed record RunSummary(
     /// <summary>The losses by instance in today's and the reported configuration, largest first within each.</summary>
     public required IReadOnlyList<LossByInstance> Losses { get; init; }
 
+    /// <summary>The thefts that an attacker cashes out, in today's and the reported configuration.</summary>
+    public required IReadOnlyList<TheftSummary> Thefts { get; init; }
+
     /// <summary>The checks of the reported configuration that have a subject.</summary>
     public IReadOnlyList<CheckState> Checks { get; init; } = [];
 

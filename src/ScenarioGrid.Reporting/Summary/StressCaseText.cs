@@ -52,7 +52,7 @@ public static class StressCaseText
         return change switch
         {
             _ when hasLabel => $"{label} {value}",
-            { Axis.Target: AxisTarget.Substitute } => $"{SettingLabels.FromName(value)} in place of {axis.Name}",
+            { Axis.Target: AxisTarget.Substitute } => $"{SettingLabels.FromInstance(value)} in place of {axis.Name}",
             { Axis.Target: AxisTarget.Correlation } => $"{axis.Label} {value}",
             { BaseValue: 0, Value: 1 } when IsSeverity(axis) => $"{owner} occurs",
             { BaseValue: 1 } when IsSeverity(axis) => $"{owner} {value} times as severe",

@@ -25,14 +25,24 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         var moves =
             active.Where(shock => shock.MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
         var groups = moves.Union(active)
-            .GroupBy(shock => Describe(shock, inputs.GetSize(shock)) + DescribeOrder(shock, moves));
+            .GroupBy(shock => Describe(shock) + DescribeChance(shock) + DescribeOrder(shock, moves));
         var shocks = groups.SelectMany(group => AddTargets(group.Key, [.. group]));
         var crises = inputs.ActiveCrises.Where(crisis => named.Includes(crisis.Name))
             .Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
         var attacks = inputs.ActiveAttacks.Where(a => named.Includes(a.Name) && !IsPartOfCrisis(a.Time!));
-        static string Capitalise(string text) => text.Split(' ')[0].Any(char.IsUpper) ? text : Prose.Capitalise(text);
+
+        // A clause can start with a name such as "wstETH" or "pool-a", which keeps its spelling.
+        static string Capitalise(string text) => text.Split(' ')[0].All(char.IsLower) ? Prose.Capitalise(text) : text;
         var clauses = crises.Concat(shocks).Union(attacks.Select(DescribeAttack));
         return [.. clauses.Select(Capitalise).Select(Figures.Compact)];
+    }
+
+    /// <summary>Returns the clauses for crises and shocks that start together on one path.</summary>
+    public IEnumerable<string> List(IEnumerable<CrisisSpec> crises, IEnumerable<ShockSpec> shocks)
+    {
+        var groups = shocks.GroupBy(Describe);
+        var clauses = crises.Select(crisis => DescribeCrisis(crisis) + DescribeSeverity(crisis.Name));
+        return clauses.Concat(groups.SelectMany(group => AddTargets(group.Key, [.. group])));
     }
 
     /// <summary>Returns the clause for one level of an axis, or the title of the axis if the level is null.</summary>
@@ -61,12 +71,11 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         _ => Figures.Format(level, Fraction.Info),
     };
 
-    /// <summary>Returns a name within a sentence. An asset or a group has no article.</summary>
+    /// <summary>Returns a name within a sentence. Only an ordinary word has an article.</summary>
     private static string Name(string target)
     {
-        var words = Prose.Shorten(SettingLabels.ToLowerCase(SettingLabels.FromName(target)));
-        var isProperName = NamePattern.IsGroup(target) || (words.Any(char.IsUpper) && !words.Contains(' '));
-        return isProperName ? words : $"the {words}";
+        var name = SettingLabels.ToLowerCase(SettingLabels.FromInstance(target));
+        return name.All(char.IsLower) ? $"the {name}" : name;
     }
 
     /// <summary>Fills in the targets. Several cannot be the subject of a clause, whose verb is singular.</summary>
@@ -129,12 +138,9 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
         return crisis is null ? $"the attack {Prose.Quote(name)} runs" : DescribeCrisis(crisis);
     }
 
-    private string Describe(ShockSpec shock, double? size)
-    {
-        var clause = size is { } known ? Fill(shock, SpellSize(shock, known)) : Fill(shock, size: "");
-        var severity = size is null ? DescribeSeverity(shock.Name) : "";
-        return clause + severity + DescribeChance(shock);
-    }
+    private string Describe(ShockSpec shock) => inputs.GetSize(shock) is { } size
+        ? Fill(shock, SpellSize(shock, size))
+        : Fill(shock, size: "") + DescribeSeverity(shock.Name);
 
     private string DescribeSeverity(string name) => inputs.GetSeverity(name) is not 1 and var severity
         ? $" at {Figures.Format(severity, Fraction.Info)} of its severity"

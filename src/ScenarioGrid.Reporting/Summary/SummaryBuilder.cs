@@ -43,6 +43,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
             Objectives = [.. _objectives, .. _defaults.Select(DescribeDefault)],
             Effects = [.. ListEffects(), .. CompareCapacity()],
             Losses = [.. _compared.SelectMany(ListLosses)],
+            Thefts = [.. _compared.SelectMany(cell => TheftSummary.List(data, cell, reader.Horizon.CutsScenario))],
             Configurations = all,
         };
     }

@@ -31,18 +31,36 @@ public sealed record LabelledRow(string Label, IReadOnlyList<TextValue> Items)
 /// <param name="Today">Today's figure, or null.</param>
 public sealed record MetricRow(Metric Metric, IReadOnlyList<Reading> Readings, Reading Reported, Reading? Today = null)
 {
+    /// <summary>The reported configuration's worst figure, which may come from a check that only it faced.</summary>
+    public Reading Worst
+    {
+        get => field ?? Reported;
+        init;
+    }
+
     /// <summary>The share of the limit that is used, or its headroom.</summary>
-    public string Used => ReadingText.FormatUse(Metric, Reported);
+    public string Used => ReadingText.FormatUse(Metric, Worst);
 
     /// <summary>The reported configuration's figure in every case. It is empty for an objective.</summary>
     public IReadOnlyList<Reading> Cases { get; init; } = [];
 
+    /// <summary>The worst case, with its figure if the row shows another.</summary>
+    public string Case => WorstFigure.Length == 0 ? CaseName : $"{CaseName}: {WorstFigure}";
+
+    /// <summary>The worst figure, or an empty text if the row shows it.</summary>
+    internal string WorstFigure => Worst == Reported ? "" : ReadingText.FormatValue(Metric, Worst);
+
     /// <summary>The worst case, followed by today's if that is another. Of tied cases, today's is named.</summary>
-    public string Case
+    internal string CaseName
     {
         get
         {
-            var own = ReadingText.NameCase(Reported);
+            var own = ReadingText.NameCase(Worst);
+            if (Worst != Reported)
+            {
+                return own;
+            }
+
             if (Reported.Source == ReadingSource.Assumptions
                 && Cases.Where(r => r.Source != ReadingSource.Assumptions).MinBy(r => r.Slack) is { } stated)
             {
@@ -110,6 +128,19 @@ public sealed class SummaryScreen(RunSummary summary)
 
     /// <summary>Every limit, tightest first, followed by the exact effects and the objectives.</summary>
     public IReadOnlyList<MetricRow> Rows => field ??= [.. ListRows()];
+
+    /// <summary>One row for each theft, with the mean loss of each party. The report draws them instead.</summary>
+    public IReadOnlyList<LabelledRow> Victims
+    {
+        get
+        {
+            var thefts = ComparedTheft.List(summary);
+            LabelledRow Describe(ComparedTheft theft) => new(
+                thefts.Count > 1 ? $"Mean losses to {theft.Shown.Attack}" : "Mean losses",
+                [.. theft.ListVictims().Select(victim => $"{victim.Party} {victim.Text}")]);
+            return thefts.ConvertAll(Describe);
+        }
+    }
 
     /// <summary>The finding whose advice or command is the next thing to do besides adding limits, or null.</summary>
     public LabelledFinding? Next => summary.Findings.Where(finding => finding.MissingLimit is null).FirstOrDefault(
@@ -179,7 +210,7 @@ public sealed class SummaryScreen(RunSummary summary)
             PassCheck.Attacks => "against the best attack found",
             PassCheck.Data => "on recorded data",
             PassCheck.Buffers => "if a fund runs out",
-            PassCheck.Horizon => $"after the {Prose.Duration(summary.HorizonSeconds)}",
+            PassCheck.Horizon => $"beyond {Prose.Duration(summary.HorizonSeconds)}",
             PassCheck.Peak => "at each loss's peak",
             PassCheck.Assumptions => "when assumed inputs vary",
             PassCheck.Confirmation => "on new paths",
@@ -258,7 +289,7 @@ public sealed class SummaryScreen(RunSummary summary)
 
         // An objective that also has a limit would give a second figure for the same loss.
         var limits = summary.TightestFirst.SelectMany(index => new LimitRows(summary, index).List().Select(
-            row => Compare(row.Metric, row.Read) with { Cases = row.Cases }));
+            row => Compare(row.Metric, row.Read) with { Cases = row.Cases, Worst = row.Worst }));
         var objectives = summary.Objectives.Select((objective, index) => Compare(objective, c => c.Objectives[index]))
             .Where(row => summary.Limits.All(limit => limit.Label != row.Metric.Label));
         return [.. limits, .. summary.Effects.Select(CompareEffect), .. objectives];

@@ -114,6 +114,7 @@ public sealed class EvidenceBlocks(ReportData data)
             .Select(criterion => criterion.StatisticDefinition));
         Add("Prices", data.DescribePrices().Trim());
         Add("Plug-ins", campaign.GetUsedPlugins().Select(plugin => $"Add --plugin for {plugin.Id.Name}."));
+        Add("Snapshots", campaign.Snapshots);
         var place = data.RunFolder is null ? $"Run all commands in the folder of run {run.Run}. " : "";
         notes.Add(new("Command", $"{place}The file includes all overrides.") { Command = data.GetRunCommand() });
         Add("Provenance", $"Engine {run.Engine}, input {Shorten(run.InputHash)}, results {Shorten(run.ResultHash)}.");

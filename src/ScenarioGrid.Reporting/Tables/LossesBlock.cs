@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Pareto;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -9,11 +8,6 @@ namespace ScenarioGrid.Reporting.Tables;
 internal sealed class LossesBlock
 {
     private const int MaxTotals = 3;
-
-    /// <summary>The measures in which an attack divides a theft between its victims, without overlap.</summary>
-    private static readonly (string Port, string Party)[] Victims =
-        [("lenderLoss", "Lenders to the attacker"), ("liquidityLoss", "Liquidity providers and arbitrageurs"),
-            ("holderLoss", "Holders")];
 
     private readonly ReportData _data;
     private readonly IReadOnlyList<EvaluatedCell> _cells;
@@ -34,11 +28,8 @@ internal sealed class LossesBlock
         // A loss ranks by the configuration in which it is larger, so that a change cannot hide one that it creates.
         var ranked = _losses.SelectMany(losses => losses).Where(loss => loss.IsMaterial)
             .OrderByDescending(loss => loss.Mean).DistinctBy(loss => loss.Measure).ToList();
-        var thefts = _data.Campaign.Instances.Where(spec => spec.Kind.IsAttack).SelectMany(DescribeVictims);
-        var block = new TextBlock("losses", "Who loses", [], [.. thefts]);
-        return ranked.Count == 0
-            ? block
-            : block with { Tables = CreateTable(ranked), Notes = [DescribeTotals(ranked), .. block.Notes] };
+        var block = new TextBlock("losses", "Losses by instance", [], []);
+        return ranked.Count == 0 ? block : block with { Tables = CreateTable(ranked), Notes = [DescribeTotals(ranked)] };
     }
 
     private IReadOnlyList<TextTable> CreateTable(List<InstanceLoss> ranked)
@@ -75,19 +66,6 @@ internal sealed class LossesBlock
         sentences.Add(types.Count > 1 ? "These base-case means can overlap, so do not add them." : "Base case.");
         sentences.AddRange(_horizon.CutsScenario ? ["The horizon cuts them off, so they may be far larger."] : []);
         return new TextNote("Mean losses", string.Join(' ', sentences));
-    }
-
-    private IEnumerable<TextNote> DescribeVictims(InstanceSpec attack)
-    {
-        double? GetMean(long cell, string port) => _data.GetValue(cell, $"{attack.Name}.{port}", "mean");
-
-        var means = _cells.SelectMany(cell => Victims.Select(victim => GetMean(cell.Index, victim.Port))).ToList();
-        if (!means.Contains(null) && means.Exists(mean => mean >= InstanceLoss.MinLoss))
-        {
-            var parts = Victims.Select(v => $"{v.Party}: {Compare(cell => GetMean(cell, v.Port)!.Value)}.");
-            var opening = $"Mean losses from {Prose.Quote(attack.Name)}, without overlap.";
-            yield return new TextNote("Victims", string.Join(' ', parts.Prepend(opening)));
-        }
     }
 
     private string Compare(Func<long, double> getValue) => _cells.Select(cell => FormatLoss(getValue(cell.Index)))

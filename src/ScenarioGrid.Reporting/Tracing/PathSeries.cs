@@ -84,9 +84,16 @@ public sealed class PathSeries
     /// <summary>The mean loss of each instance over all paths of the cell, or null if it is not available.</summary>
     public IReadOnlyList<InstanceLoss>? MeanLosses { get; init; }
 
-    /// <summary>The price of the market that the most instances refer to, or null if there is no market.</summary>
-    public SampledTrack? MainPrice => Prices.MaxBy(
-        p => System.Sum(i => i.Slots.Values.Count(names => names.Contains(System[p.Instance].Name))));
+    /// <summary>The prices that moved most, largest move first. If none moved much, it has only the first.</summary>
+    public IEnumerable<SampledTrack> MovedPrices
+    {
+        get
+        {
+            static double GetMove(SampledTrack price) => 1 - price.Values.Min() / price.Values.Max();
+            var largestFirst = Prices.Where(price => price.Values.Count > 0).OrderByDescending(GetMove);
+            return largestFirst.Where((price, rank) => rank == 0 || GetMove(price) >= PathTimeline.MinPriceMove);
+        }
+    }
 
     private static SampledTrack Backdate(SampledTrack loss, SampledTrack? peak) =>
         peak is not null && loss.Port.Name == WellKnownNames.Ports.BadDebt

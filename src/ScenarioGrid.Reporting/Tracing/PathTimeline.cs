@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Reflection;
 using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -23,7 +24,7 @@ public sealed class PathTimeline
     private const int MaxIntervalsListed = 2;
 
     /// <summary>Smallest relative price move that is listed.</summary>
-    private const double MinPriceMove = 0.05;
+    internal const double MinPriceMove = 0.05;
 
     /// <summary>Smallest loss that is listed, in USD.</summary>
     private const double MinLoss = 1;
@@ -91,7 +92,7 @@ public sealed class PathTimeline
     {
         var stress = PathStress.Describe(_recording.Plan, _recording.Cell, _recording.Path)
             .Where(s => s.Onset < _recording.SimulatedSeconds)
-            .Select(s => new PathEvent(s.Onset, [], $"stress begins: {s.Text}", Rank.Stress, Weight: 1));
+            .Select(s => new PathEvent(s.Onset, [], s.Text, Rank.Stress, Weight: 1));
         var merged = MergeStates(stress.Concat(_recording.Ports.SelectMany(FindEvents)));
         var selected = merged.OrderBy(e => e.Rank).ThenByDescending(e => e.Weight).Take(MaxEvents);
         var entries = selected.OrderBy(e => e.Seconds).ThenByDescending(e => e.Rank == Rank.Stress)
@@ -265,6 +266,11 @@ public sealed class PathTimeline
             return _campaign.Shocks.FirstOrDefault(s => s.Kind.Shock!.StressInput == source.Port.Name
                 && s.Targets.Any(t => _recording.Plan.WiringVariants.ResolveInstance(t, settings) == Name(source)))
                 ?.Kind.Name.Replace('-', ' ') ?? source.Port.DisplayName;
+        }
+
+        if (source.Port.Property.GetCustomAttribute<DisplayNameAttribute>()?.Zero is { } text)
+        {
+            return text;
         }
 
         var label = source.Port.DisplayName.Replace(ShareOfTime, "", StringComparison.Ordinal);

@@ -22,6 +22,7 @@ public sealed class RuleCaseTests
     [InlineData("peg-keeper", 2, "keeper.unbacked.p95", 2.9e6, 3.1e6)]
     [InlineData("peg-keeper", 0, "keeper.premium.mean", 0.017, 0.02)]
     [InlineData("peg-keeper", 2, "keeper.premium.mean", 0, 0.003)]
+    [InlineData("signals-within-one-step", 0, "fund.loss.mean", 14.999e6, 15.001e6)]
     [InlineData("pi-controller", 0, "pi.target.mean", 3.13085, 3.13089)]
     [InlineData("reserve-enough", 1, "fund.cost.mean", 29.88e6, 29.91e6)]
     [InlineData("reserve-too-small", 1, "fund.unbacked.mean", 9.88e6, 9.91e6)]
@@ -47,6 +48,31 @@ public sealed class RuleCaseTests
     public async Task A_rule_passes_only_if_it_is_sound(string name, StatusReason expected) =>
         Assert.Equal(expected, (await RunAsync(Read(name))).Assessment.Reason);
 
+    [Theory]
+    [InlineData("peak-under-assumption", StatusReason.Condition, "[50M USD]", "[9M USD]")]
+    [InlineData("maturity-without-limit", StatusReason.LimitMissing, "cash: 30M", "cash: 80M")]
+    [InlineData("signals-within-one-step", StatusReason.Breach, "reserve: 15M", "reserve: 30M")]
+    [InlineData("later-loss-in-the-tail", StatusReason.HiddenLoss, "chance: 8 %", "chance: 0.2 %")]
+    public async Task A_hidden_loss_withholds_the_pass_that_a_sound_twin_gets(
+        string name, StatusReason expected, string unsound, string sound)
+    {
+        Assert.Equal(expected, (await RunAsync(Read(name))).Assessment.Reason);
+        Assert.Equal(StatusReason.Checked, (await RunAsync(Read(name).Replace(unsound, sound))).Assessment.Reason);
+    }
+
+    [Theory]
+    [InlineData("30d", true)]
+    [InlineData("2d", false)]
+    public async Task Price_moves_count_as_not_tested_if_a_term_outlasts_the_horizon(string expiry, bool isListed)
+    {
+        var text = Read("expiry-after-horizon").Replace("expiry: 30d", $"expiry: {expiry}");
+
+        var result = await RunAsync(text);
+
+        Assert.Equal(RunStatus.Pass, result.Assessment.Status);
+        Assert.Equal(isListed, ListRow(result, "Not tested").Any(item => item.StartsWith("Price moves")));
+    }
+
     [Fact]
     public async Task An_exposure_that_is_too_small_gives_no_pass() =>
         Assert.NotEqual(RunStatus.Pass, (await RunAsync(Read("exposure-too-small"))).Assessment.Status);
@@ -55,6 +81,8 @@ public sealed class RuleCaseTests
     [InlineData("amount-is-no-loss", "must name a loss")]
     [InlineData("drives-a-price", "cannot drive")]
     [InlineData("flow-without-dt", "USD and USD per time")]
+    [InlineData("threshold-on-noise", "can miss a rare event")]
+    [InlineData("event-in-another-rule", "can miss a rare event")]
     [InlineData("misspelt-state", "costs (did you mean 'cost'?)")]
     public void A_slip_that_would_hide_a_loss_is_refused(string name, string message) =>
         Assert.Contains(message, RuleCampaigns.GetError(Read(name)).Message, StringComparison.Ordinal);
@@ -140,7 +168,7 @@ public sealed class RuleCaseTests
         var result = await RunAsync(Read("screen-names-the-rule"));
 
         Assert.Equal(RunStatus.Pass, result.Assessment.Status);
-        Assert.StartsWith("r drives bridge.halted; tested to", Assert.Single(ListRow(result, "Own formulas")));
+        Assert.StartsWith("r drives bridge.halted; tested for", Assert.Single(ListRow(result, "Own formulas")));
     }
 
     private static string Read(string name) => TestCampaigns.ReadCase($"rules/{name}");

@@ -72,7 +72,8 @@ internal static class RunCommand
             var pipeline = new RunPipeline(folder, sweep, new TerminalScreen(terminal, output)) { Workers = workers };
             var status = await pipeline.RunAsync(stop);
             var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
-            var summary = $"{Prose.Count(folder.Count - initialCells, "configuration")} in {duration}";
+            var hash = ClusterProgress.FormatHash(folder.Manifest.ResultHash);
+            var summary = $"{Prose.Count(folder.Count - initialCells, "configuration")} in {duration}{hash}";
             RunHints.PrintNextSteps(folder, summary, terminal);
             return ExitCode.FromStatus(status);
         }

@@ -158,7 +158,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// True until a loss falls on depositors or stablecoin holders. Its mean multiplied by the horizon is the time to
     /// insolvency.
     /// </summary>
-    [DisplayName("share of time covered")]
+    [DisplayName("share of time covered", Zero = "bad debt exceeds its insurance")]
     public FlagLane IsCovered { get; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>True if there is stake to slash or there are tokens to mint.</summary>

@@ -44,7 +44,7 @@
   function readColours(element) {
     const style = getComputedStyle(element);
     const names = ['page', 'panel', 'ink', 'muted', 'line', 'faint', 'accent', 'teal', 'violet', 'choice', 'good',
-      'bad', 'unsure', 'good-back', 'bad-back'];
+      'bad', 'unsure', 'good-back', 'bad-back', 'grid'];
     return Object.fromEntries(names.map(name => [name, style.getPropertyValue(`--${name}`).trim()]));
   }
 
@@ -372,8 +372,8 @@
     const rowHeight = Math.min(48, (view.getHeight() - top - 6) / losses.length);
     const start = (top + 6 + view.getHeight() - rowHeight * losses.length) / 2;
     const middle = start + rowHeight * losses.length / 2;
-    const names = losses.map(loss => (rowHeight >= 32 ? `${loss.name}\n${loss.type}` : loss.name));
-    const nameWidth = Math.min(0.3 * width, Math.max(...names.map(name => measureText(name))) + 4);
+    const names = losses.map(loss => (rowHeight >= 32 && loss.type ? `${loss.name}\n${loss.type}` : loss.name));
+    const nameWidth = Math.min((source ? 0.3 : 0.4) * width, Math.max(...names.map(name => measureText(name))) + 4);
     const textWidth = Math.max(...losses.map(loss => measureText(loss.text)));
     const labels = (data, style) => {
       const axis = { ...createAxis({ axis: { categories: data } }, colours), inverse: true };
@@ -386,12 +386,12 @@
       barGap: '-100%',
       barWidth: 10,
       itemStyle: { borderRadius: 2 },
-      data: losses.map(loss => ({ value: loss[field], lines: [loss.name, `${loss.type}: ${loss.text}`] })),
+      data: losses.map(loss => ({ value: loss[field], lines: [loss.name, `${loss.type || 'loss'}: ${loss.text}`] })),
     });
     const box = (shape, fill) => ({ type: 'rect', z: -1, silent: true, shape: { ...shape, r: 6 }, style: { fill } });
 
     // The losses of one chain are adjacent, and share a box.
-    const graphic = [...new Set(losses.map(loss => loss.chain))].map(chain => {
+    const graphic = [...new Set(losses.filter(loss => loss.type).map(loss => loss.chain))].map(chain => {
       const y = start + rowHeight * losses.findIndex(loss => loss.chain === chain);
       const height = rowHeight * losses.filter(loss => loss.chain === chain).length;
       return box({ x: left, y: y + 1.5, width: width - left, height: height - 3 }, colours.page);
@@ -418,8 +418,86 @@
       grid: { left: left + nameWidth + 12, right: textWidth + 14, top: start, height, outerBoundsMode: 'none' },
       xAxis: { show: false, max: 'dataMax' },
       yAxis: [labels(names, { width: nameWidth, overflow: 'truncate' }), labels(losses.map(loss => loss.text))],
-      series: [bars('before', colours.faint), bars('after', colours.accent)],
+      series: [bars('before', colours.faint), bars('after', losses[0].type ? colours.accent : colours.bad)],
       graphic,
+    });
+  }
+
+  // --- How a theft spreads ---
+
+  // Returns the centre of each box. A wide picture flows to the right, and a narrow one downwards.
+  function layOutFlow({ lender, pools }, area, box, isWide) {
+    const at = (x, y) =>
+      [area.x + box.width / 2 + x * (area.width - box.width), area.y + box.height / 2 + y * (area.height - box.height)];
+    const spread = i => (pools.length > 1 ? i / (pools.length - 1) : 0.5);
+    const stage = pools.length > 0 ? 0.7 : 1;
+    if (isWide) {
+      return {
+        source: at(0, 0.5),
+        thief: at(0.38 * stage, 0.5),
+        lender: at(stage, 0),
+        venue: at(stage, lender ? 1 - 0.12 * Math.sign(pools.length) : 0.5),
+        pools: pools.map((_, i) => at(1, spread(i))),
+      };
+    }
+    return {
+      source: at(0.5, 0),
+      thief: at(0.5, 0.35 * stage),
+      lender: at(0, stage),
+      venue: at(lender ? 1 : 0.5, stage),
+      pools: pools.map((_, i) => at(spread(i), 1)),
+    };
+  }
+
+  function drawFlow(view, plot, colours, top) {
+    const area = { x: 0, y: top + 6, width: view.getWidth(), height: view.getHeight() - top - 8 };
+    const isWide = area.width >= 560;
+    const box = { width: Math.min(116, area.width / (isWide ? 6 : 3.15)), height: 44 };
+    const places = layOutFlow(plot, area, box, isWide);
+    const edges = [plot.theft, plot.sale, plot.loan, plot.liquidation].filter(Boolean);
+    const largest = Math.max(...edges.map(edge => edge.dollars));
+
+    // Boxes cover the ends of the curves. The width of a curve shows its amount.
+    const curve = ([x1, y1], [x2, y2], share, isHorizontal = isWide) => {
+      const [dx, dy] = isHorizontal ? [(x2 - x1) * 0.6, 0] : [0, (y2 - y1) * 0.6];
+      const shape = { x1, y1, cpx1: x1 + dx, cpy1: y1 + dy, cpx2: x2 - dx, cpy2: y2 - dy, x2, y2 };
+      const style = share > 0
+        ? { stroke: colours.accent, opacity: 0.35, lineWidth: Math.max(2, 22 * share) }
+        : { stroke: colours.faint, lineDash: [3, 3] };
+      return { type: 'bezierCurve', silent: true, shape, style };
+    };
+    const link = (edge, from, to, [dx, dy], align, isHorizontal) => (edge ? [
+      curve(from, to, edge.dollars / largest, isHorizontal),
+      createText(edge.text, (from[0] + to[0]) / 2 + dx, (from[1] + to[1]) / 2 + dy,
+        { fill: colours.ink, align, verticalAlign: 'middle', stroke: colours.panel, lineWidth: 2.5 }),
+    ] : []);
+    const node = (item, [x, y]) => {
+      if (!item) return [];
+      const shape = { x: x - box.width / 2, y: y - box.height / 2, ...box, r: 6 };
+      const style = { align: 'center', width: box.width - 6, overflow: 'truncate' };
+      return [
+        { type: 'rect', z: 10, silent: true, shape, style: { fill: item.isLoser ? colours['bad-back'] : colours.grid } },
+        createText(item.name, x, y - (item.text ? 15 : 7), { ...style, fill: colours.ink, fontWeight: 600 }),
+        createText(item.text, x, y + 1, { ...style, fill: colours.muted }),
+      ];
+    };
+    const { source, thief, lender, venue, pools } = places;
+    const sold = Math.min(1, (plot.sale.dollars + (plot.liquidation?.dollars ?? 0)) / largest);
+    const saleOffset = plot.lender ? [-6, 20] : [0, -22];
+    view.setOption({
+      graphic: [
+        ...link(plot.theft, source, thief, [0, 0], 'center'),
+        ...link(plot.loan, thief, lender, isWide ? [-6, -20] : [-6, -16], 'right'),
+        ...(isWide
+          ? link(plot.sale, thief, venue, saleOffset, plot.lender ? 'right' : 'center')
+          : link(plot.sale, thief, venue, plot.lender ? [6, -16] : [18, 0], 'left')),
+        ...(isWide
+          ? link(plot.liquidation, lender, venue, [-16, 0], 'right', false)
+          : link(plot.liquidation, lender, venue, [0, -18], 'center', true)),
+        ...plot.pools.map((pool, i) => curve(venue, pools[i], pool.share * sold)),
+        ...['source', 'thief', 'lender', 'venue'].flatMap(name => node(plot[name], places[name])),
+        ...plot.pools.flatMap((pool, i) => node(pool.node, pools[i])),
+      ],
     });
   }
 
@@ -439,7 +517,7 @@
         formatter: hit => (hit.data.lines ? createTooltip(hit.data.lines) : ''),
       },
     }, true);
-    const drawPlot = { cartesian: drawCartesian, parallel: drawParallel, spread: drawSpread }[plot.type];
+    const drawPlot = { cartesian: drawCartesian, parallel: drawParallel, spread: drawSpread, flow: drawFlow }[plot.type];
     drawPlot(view, plot, colours, top);
   }
 

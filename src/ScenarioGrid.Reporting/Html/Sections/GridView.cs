@@ -41,12 +41,6 @@ public sealed record GridView(
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
         var caption =
             sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". Red ones name a limit that they break." : ".");
-        var provisional = ReadingText.Describe(StatusReason.NotChecked);
-        if (rows.Any(row => row.Squares.Any(square => square.Remark == provisional)))
-        {
-            caption += $" {Prose.Capitalise(provisional)}: not fully checked.";
-        }
-
         return new GridView(shown.Title, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,
@@ -92,6 +86,7 @@ public sealed record GridView(
             null => "",
             { } limit when verdict == Verdict.Fail && sweep.Limits.Count > 1 =>
                 sweep.GetShortName(sweep.Summary.Limits[limit]),
+            _ when configuration.Reason == StatusReason.NotChecked => "not fully checked",
             _ => ReadingText.Describe(configuration.Reason),
         };
         var figure = ReadingText.FormatValue(shown.Metric, shown.Read(configuration) with { Mark = null });

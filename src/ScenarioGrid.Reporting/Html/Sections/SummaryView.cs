@@ -32,14 +32,27 @@ public sealed class SummaryView
         var isChosen = screen.Summary.Reported?.Role == CellRole.Recommended;
         bool IsNeeded(Metric metric) => metric.Limit is not null || (isChosen && metric.IsHigherBetter is not null)
             || limits.All(limit => limit.ShortLabel != metric.ShortLabel);
-        Rows = [.. screen.Rows.Where(row => IsNeeded(row.Metric)).Take(limits.Count + MaxObjectives)];
+        var needed = screen.Rows.Where(row => IsNeeded(row.Metric)).ToLookup(row => row.Metric.Limit is not null);
+        Rows = [.. needed[true], .. needed[false].Take(MaxObjectives)];
         if (sweep is not null)
         {
+            var spread = SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings));
+            var thefts = ComparedTheft.List(screen.Summary);
+            if (thefts is [var largest, ..])
+            {
+                var flow = TheftCharts.CreateFlow(screen.Summary, largest);
+                Chart?[] charts = [flow ?? spread, TheftCharts.CreateVictims(screen.Summary, largest)];
+                TheftPictures = [.. charts.Select(Show).OfType<RenderFragment>()];
+                spread = null;
+            }
+
             // A stress map or a long list of losses needs half of the width.
             var hasMap = IsSingle(sweep) && data.Outcome.Map is not null;
-            var hasManyLosses = CountLosers(sweep) > MaxLossesBesideThreePictures;
+            var hasManyLosses = spread is not null && CountLosers(sweep) > MaxLossesBesideThreePictures;
             var count = hasMap || hasManyLosses || limits.Count > MaxLimitsBesideThreePictures ? 2 : 3;
-            var pictures = ListPictures(data, sweep, count).OfType<RenderFragment>().ToList();
+            var smallerThefts = thefts.Skip(1).Select(theft => Show(TheftCharts.CreateVictims(screen.Summary, theft)));
+            var pictures = ListPictures(data, sweep, Show(spread), count).Concat(smallerThefts)
+                .OfType<RenderFragment>().ToList();
             Pictures = [.. pictures.Take(count)];
             FurtherPictures = [.. pictures.Skip(count)];
         }
@@ -52,6 +65,9 @@ public sealed class SummaryView
 
     /// <summary>Every limit, and the first objectives.</summary>
     public IReadOnlyList<MetricRow> Rows { get; }
+
+    /// <summary>The flow and the victims of the largest theft. They precede the other pictures.</summary>
+    public IReadOnlyList<RenderFragment> TheftPictures { get; } = [];
 
     public IReadOnlyList<RenderFragment> Pictures { get; } = [];
 
@@ -114,14 +130,14 @@ public sealed class SummaryView
         sweep.Summary.Losses.DistinctBy(loss => loss.Instance).Count();
 
     /// <summary>Returns the pictures, most important first. Those that do not apply are null.</summary>
-    private static IEnumerable<RenderFragment?> ListPictures(ReportData data, PlottedSweep sweep, int count)
+    private static IEnumerable<RenderFragment?> ListPictures(
+        ReportData data, PlottedSweep sweep, RenderFragment? spread, int count)
     {
         var tradeOffs = new TradeOffCharts(sweep).Create().Select(Show).ToList();
         var byParameter =
             sweep is { Axes: [var axis, ..], Metrics.Count: > 0 } ? new ParameterChart(sweep, axis) : null;
         var limits = Show(byParameter?.Create());
         var grid = Show(GridView.FromConfigurations(sweep));
-        var spread = Show(SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings)));
         var stresses = data.Outcome.Map is { } map
             ? ComponentRenderer.CreateFragment<MapSection, MapPanel>(new MapPanel(data.Campaign, map))
             : Show(GridView.FromCases(sweep));
