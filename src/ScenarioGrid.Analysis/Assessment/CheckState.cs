@@ -47,10 +47,13 @@ public sealed record CheckState(PassCheck Check, CheckResult Outcome)
             _ => false,
         };
 
+        // The limits that a loss lacks would bind its routes, so the check of losses reports those too.
         var review = Gate.Review(cell);
+        var opensRoute = review.Objections.SelectMany(row => row.MissingLimits)
+            .Any(finding => finding.Code == FindingCode.RouteNotLimited);
         foreach (var check in Enum.GetValues<PassCheck>())
         {
-            if (review.Objections.Any(row => row.Check == check))
+            if (review.Objections.Any(row => row.Check == check) || (check == PassCheck.Routes && opensRoute))
             {
                 yield return new CheckState(check, CheckResult.Open);
             }

@@ -68,10 +68,11 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
             && double.IsFinite(loss) ? loss : null;
 
     /// <summary>Returns the changes of inputs under which the routes of a case are reviewed again.</summary>
-    private IEnumerable<InputOverride[]> ListVariations(VariedCase varied)
+    private IEnumerable<InputOverride[]> ListVariations(VariedCase varied, bool includesDefaults)
     {
         var corners = new AdverseCorner(varied).ListChanged().Select(values => varied.Set(values).ToArray());
-        var uncertain = varied.Assumptions.Where(input => input is { IsListed: false, IsUncertain: true })
+        var uncertain = varied.Assumptions
+            .Where(input => includesDefaults && input is { IsListed: false, IsUncertain: true })
             .Where(input => _plan.WiringVariants.Declared.IndexOf(input.Range.Owners[0]) >= 0);
         var ends = uncertain.Select(input => input.Set(input.Ends[0]).ToArray());
         return ends.Concat(corners.OrderBy(changes => changes.Length));
@@ -91,14 +92,16 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
     {
         var stated = ReviewAsStated(required);
         var open = stated.Open.ConvertAll(route => new OpenRoute(required, route.Owner, route.Finding));
-        if (stated.Narrow.Count == 0)
+        if (stated.Narrow.Count == 0 && campaign.Assumptions.Count == 0)
         {
             return open;
         }
 
         var varied = CreateVariedCase(required);
         var opened = new List<OpenRoute>();
-        foreach (var changes in ListVariations(varied))
+
+        // A listed assumption can also create a route, such as a wider band of a feed.
+        foreach (var changes in ListVariations(varied, includesDefaults: stated.Narrow.Count > 0))
         {
             var plan = CreatePlan(varied, changes);
             var review = new RouteReview(plan, plan.Cells.Settings(0), Attacks);

@@ -9,9 +9,10 @@ namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>The rule for attack routes, applied to one case.</summary>
 /// <remarks>
-/// A route is large if it takes more than a limit on its loss allows, or an unknown amount. If keys or a bug open it,
-/// its instance then needs a limit on the annual loss. If money opens it, it must cost more than it takes, or an
-/// attack must stage it in the named cases of that limit and meet a defence or exceed its budget.
+/// A route is large if it takes more than a limit on its loss allows, or an unknown amount. Routes that one event opens
+/// count together. If keys or a bug open a large route, its instance needs a limit on the annual loss.
+/// If money opens it, it must cost more than it takes, or an attack must stage it in the named cases of that limit and
+/// meet a defence or exceed its budget.
 /// </remarks>
 internal sealed class RouteReview
 {
@@ -22,6 +23,7 @@ internal sealed class RouteReview
     private readonly CaseFigures _figures;
     private readonly int[] _allCases;
     private readonly HashSet<string> _names = [];
+    private readonly ILookup<string?, BoundRoute> _byCause;
 
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="settings">The settings of the case.</param>
@@ -34,9 +36,12 @@ internal sealed class RouteReview
         _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign.WithAllMeasures(), settings);
         _figures = new CaseFigures(plan, settings);
         _allCases = [.. Enumerable.Range(0, attacks.Length)];
-        foreach (var owner in _figures.IsValid ? _figures.Analysis.Instances : [])
+        var owners = _figures.IsValid ? _figures.Analysis.Instances : [];
+        var all = owners.SelectMany(owner => _figures.Analysis.GetRoutes(owner.Name), Bind).ToList();
+        _byCause = all.Where(bound => bound.Route.Cause is not null).ToLookup(bound => bound.Route.Cause);
+        foreach (var routes in all.GroupBy(bound => bound.Owner))
         {
-            Review(owner);
+            Review(routes.Key, [.. routes]);
         }
     }
 
@@ -49,33 +54,53 @@ internal sealed class RouteReview
     private ILookup<string, MeasureSpec> Losses =>
         field ??= _campaign.Measures.Where(UnlimitedLosses.NeedsLimit).ToLookup(measure => measure.BaseName);
 
+    /// <summary>The instances that name each instance in a slot.</summary>
+    private ILookup<string, InstanceSpec> Users => field ??= _campaign.Instances
+        .SelectMany(user => user.Slots.Values.SelectMany(names => names), (user, name) => (User: user, Name: name))
+        .ToLookup(link => link.Name, link => link.User);
+
     /// <summary>Returns true if the case has a route, such as "bridge.upgrade".</summary>
     public bool Contains(string route) => _names.Contains(route);
 
     private static double? GetAmount(AttackRoute route) => route.Takes ?? route.MaxTakes;
 
-    private void Review(IWiredInstance owner)
+    /// <summary>Returns the largest share of a limit that a route uses, or 0 if the limit allows it nothing.</summary>
+    private static double GetShare(BoundRoute bound, LimitSpec limit) => bound.Allowances
+        .Where(allowance => allowance.Limit == limit && allowance.Amount > 0)
+        .Max(allowance => GetAmount(bound.Route) / allowance.Amount) ?? 0;
+
+    private BoundRoute Bind(IWiredInstance owner, AttackRoute route)
     {
-        var routes = _figures.Analysis.GetRoutes(owner.Name);
-        var isCounted = routes.Count > 0 && _figures.LimitsAnnualLoss(owner.Name);
+        var own = ListAllowances(owner, route).ToList();
+        return new BoundRoute(owner.Name, route, own.Count > 0 || route.IsEconomic ? own : [.. ListDownstream(owner)]);
+    }
+
+    private void Review(string owner, List<BoundRoute> routes)
+    {
+        var isCounted = _figures.LimitsAnnualLoss(owner);
 
         // Without any rate, price or attack, nothing in the run can move the limited measure.
-        bool IsUnassessed(int[] namedCases) =>
-            routes.All(route => route is { IsEconomic: true, Cost: null } && !FindAttacks(route, namedCases).Any());
+        bool IsUnassessed(int[] namedCases) => routes.Select(bound => bound.Route)
+            .All(route => route is { IsEconomic: true, Cost: null } && !FindAttacks(route, namedCases).Any());
         bool CanOccur(AttackRoute route, int[] namedCases) =>
             route.IsEconomic ? IsUnassessed(namedCases) || route.Cost < GetAmount(route) : route.AnnualRate != 0;
-        bool Withholds(AttackRoute route, Allowance allowance) =>
-            (GetAmount(route) ?? double.PositiveInfinity) > allowance.Amount && CanOccur(route, allowance.Cases);
+        bool IsLarge(AttackRoute route, Allowance allowance) =>
+            (GetAmount(route) ?? double.PositiveInfinity) > allowance.Amount
+            || (GetAmount(route) > 0 && _byCause[route.Cause].Sum(other => GetShare(other, allowance.Limit)) > 1);
 
-        foreach (var route in routes.OrderBy(r => r.Cost).ThenByDescending(r => r.AnnualLoss ?? double.MaxValue))
+        var ordered = routes.OrderBy(r => r.Route.Cost).ThenByDescending(r => r.Route.AnnualLoss ?? double.MaxValue);
+        foreach (var (_, route, allowances) in ordered)
         {
-            var name = $"{owner.Name}.{route.Name}";
+            var name = $"{owner}.{route.Name}";
             _names.Add(name);
-            var binding = ListAllowances(owner, route)
-                .Where(allowance => route.IsEconomic ? !IsExcused(route, allowance.Cases) : !isCounted).ToList();
-            if (binding.Where(allowance => Withholds(route, allowance)).Min(a => a.Amount) is { } allowed)
+            var binding = allowances.FindAll(a => route.IsEconomic ? !IsExcused(route, a.Cases) : !isCounted);
+            var exceeded = binding.Where(a => IsLarge(route, a) && CanOccur(route, a.Cases));
+            if (exceeded.MinBy(allowance => allowance.Amount) is { } tightest)
             {
-                Open.Add((owner.Name, Describe(route).With("allowance", allowed) with { Subject = name }));
+                var others = _byCause[route.Cause].Where(other => GetShare(other, tightest.Limit) > 0);
+                var together = GetAmount(route) <= tightest.Amount ? others.Sum(o => GetAmount(o.Route)) : null;
+                var finding = Describe(route).With("allowance", tightest.Amount).With("together", together);
+                Open.Add((owner, finding with { Subject = name }));
             }
             else if (binding.Count > 0)
             {
@@ -83,6 +108,37 @@ internal sealed class RouteReview
             }
         }
     }
+
+    /// <summary>Returns the allowances of the limits on credit losses that depend on an instance's token.</summary>
+    /// <remarks>
+    /// A theft makes the token worthless to a lender that accepts it. A limit on the theft itself takes precedence,
+    /// because it states how much of it the user accepts.
+    /// </remarks>
+    private IEnumerable<Allowance> ListDownstream(IWiredInstance owner)
+    {
+        var reached = Users[owner.Name].Where(user => user.Kind.Family == Family.Markets).ToList();
+        var names = reached.Select(user => user.Name).ToHashSet();
+        for (var next = 0; next < reached.Count; next++)
+        {
+            reached.AddRange([.. Users[reached[next].Name].Where(user => names.Add(user.Name))]);
+        }
+
+        return
+            from limit in _campaign.Limits
+            where names.Count > 0 && !limit.IsWaived && limit.Statistic != "mean"
+            from term in ListTerms(limit)
+            where term.Measure is { Port.IsCreditLoss: true } loss
+                && names.Contains(_campaign.Instances[loss.Instance].Name) && limit.AdverseSign * term.Factor > 0
+            select new Allowance(limit, GetToleratedLoss(limit, term), term.Cases);
+    }
+
+    /// <summary>Returns the value at which a term reaches a limit alone.</summary>
+    private double GetBound(LimitSpec limit, Term term) =>
+        (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor;
+
+    /// <summary>Returns the loss in USD that a ceiling tolerates. A probability or a share tolerates none.</summary>
+    private double GetToleratedLoss(LimitSpec limit, Term term) =>
+        limit.Estimator.GetUnit(term.Unit) == Usd.Info ? Math.Max(0, GetBound(limit, term)) : 0;
 
     private Finding Describe(AttackRoute route)
     {
@@ -105,11 +161,10 @@ internal sealed class RouteReview
             .Where(limit => route.AnnualRate is null || limit.IsExact || limit.Statistic != "mean");
         double? GetAllowedAmount(LimitSpec limit, Term term)
         {
-            // This is the value at which the term reaches the limit alone.
-            var bound = (limit.Limit - _campaign.Measures[limit.Measure].Offset) / term.Factor;
+            var bound = GetBound(limit, term);
             var isCeiling = limit.AdverseSign * term.Factor > 0;
             var isInDollars = limit.Estimator.GetUnit(term.Unit) == Usd.Info;
-            var toleratedLoss = isInDollars ? Math.Max(0, bound) : 0;
+            var toleratedLoss = GetToleratedLoss(limit, term);
             if (isCeiling && harms.Contains(term.Name))
             {
                 return toleratedLoss;
@@ -135,7 +190,8 @@ internal sealed class RouteReview
                 : null;
         }
 
-        return limits.SelectMany(ListTerms, (limit, term) => new Allowance(GetAllowedAmount(limit, term), term.Cases))
+        return limits
+            .SelectMany(ListTerms, (limit, term) => new Allowance(limit, GetAllowedAmount(limit, term), term.Cases))
             .Where(allowance => allowance.Amount is not null);
     }
 
@@ -188,5 +244,8 @@ internal sealed class RouteReview
     private sealed record Term(string Name, UnitInfo Unit, double Factor, int[] Cases, MeasureSpec? Measure = null);
 
     /// <summary>The largest theft in USD that is allowed in some named cases, or null if nothing bounds it.</summary>
-    private sealed record Allowance(double? Amount, int[] Cases);
+    private sealed record Allowance(LimitSpec Limit, double? Amount, int[] Cases);
+
+    /// <summary>A route with the name of its instance, and what each limit that concerns it allows.</summary>
+    private sealed record BoundRoute(string Owner, AttackRoute Route, List<Allowance> Allowances);
 }

@@ -170,6 +170,14 @@ internal sealed class MeasureBinder
             measure, statistic, comparison, value, scalar.Text) { IsExact = _all[measure].IsExact };
         if (_bounds.FindSatisfyingBound(spec) is not { } bound)
         {
+            // "No worse than -20 %" would hold for any loss, however large.
+            if (!spec.IsUpper && value < 0 && _all[measure] is { IsSum: false, Port.Peak.Aggregation: Aggregation.Max })
+            {
+                _keys.Problems.Add(node, "ALWAYS_MET", $"no loss can breach this limit, because {subject} counts a "
+                    + $"loss as positive; write {subject} < {QuantityFormat.Text(-value, unit, suffix)}");
+                return null;
+            }
+
             return spec;
         }
 

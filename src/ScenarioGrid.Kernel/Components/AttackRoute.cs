@@ -30,6 +30,12 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
         init;
     }
 
+    /// <summary>
+    /// The name of an instance whose failure opens several routes at once, such as the owner of several bridges, or
+    /// null. Routes with the same cause count together against a limit.
+    /// </summary>
+    public string? Cause { get; init; }
+
     /// <summary>A caveat for readers, or null.</summary>
     public string? Note { get; init; }
 

@@ -102,6 +102,7 @@ public sealed class SecurityCouncil(SecurityCouncil.Parameters p) : Component
             return new AttackRoute(UpgradeOwner.RouteName, $"{Keys.DescribeQuorum()}, {delay} delay", takes, rate)
             {
                 IsLostQuorum = true,
+                Cause = self.Name,
                 Harms = [$"{self.Name}.stolen", $"{self.Name}.captures"],
                 Note = isDelayed && MissProbability < 1 ? DelayNote : null,
             };

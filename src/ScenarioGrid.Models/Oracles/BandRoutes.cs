@@ -9,11 +9,11 @@ namespace ScenarioGrid.Models.Oracles;
 /// <remarks>
 /// <para>
 /// The attacker waits until the market is at the edge of the band, buys collateral, borrows against it and defaults.
-/// With the band d and the lender's highest LTV, each dollar that can be borrowed gains:
+/// The feeds of the collateral and of the borrowed asset have the bands c and b. With the lender's highest LTV, each
+/// dollar that can be borrowed gains:
 /// </para>
 /// <code>
-/// the feed prices the collateral       1 - (1 - d) / LTV
-/// the feed prices the borrowed asset   1 + d - 1 / LTV
+/// 1 + b - (1 - c) / LTV
 /// </code>
 /// </remarks>
 internal static class BandRoutes
@@ -24,71 +24,139 @@ internal static class BandRoutes
     private const string Note = "The attacker's fees and price impact are ignored, so the amount is an upper bound. "
         + "A narrower band or a lower LTV closes the route.";
 
-    /// <summary>Returns a route for each lender that reads a feed, directly or through other oracles.</summary>
-    /// <param name="self">The feed.</param>
-    /// <param name="deviation">The relative move that triggers a push.</param>
-    /// <param name="heartbeat">The longest time between pushes, in seconds.</param>
-    public static IEnumerable<AttackRoute> List(IWiredInstance self, double deviation, double heartbeat)
+    /// <summary>Returns a route for each lender at which a feed has the widest band that an attacker can use.</summary>
+    public static IEnumerable<AttackRoute> List(IWiredInstance self)
     {
-        // Frequent pushes keep the market from reaching the edge of a wide band.
-        var band = Math.Min(deviation, MaxHourlyMove * Math.Sqrt(heartbeat / TimeSpan.SecondsPerHour));
-        foreach (var (oracle, passThrough) in ManipulationRoutes.ListFollowers(self).Prepend(new(self, 1)))
+        foreach (var lender in FindLenders(self))
         {
-            var readers = EconomicRoutes.FindReaders(oracle);
-            foreach (var lender in readers.Where(reader => reader.Kind.Family == Family.Lending))
+            var loans = ListLoans(lender).Where(loan => loan.Gain > 0).ToList();
+            if (loans.Select(loan => loan.Widest).MaxBy(band => band.Width) is { } widest && widest.Feed == self.Name)
             {
-                if (GetGain(oracle, lender, band * passThrough) is > 0 and var gain)
+                var gain = loans.Sum(loan => loan.Gain);
+                var needs =
+                    FormattableString.Invariant($"a market {100 * widest.Width:0.##} % away from the feed's price");
+                var route = new AttackRoute($"stale price at {lender.Name}", needs, gain, AnnualRate: null)
                 {
-                    var needs = FormattableString.Invariant($"a market {100 * band:0.##} % away from the feed's price");
-                    var route = new AttackRoute($"stale price at {lender.Name}", needs, gain, AnnualRate: null)
-                    {
-                        Cost = 0,
-                        Note = Note,
-                        Harms = [.. ManipulationRoutes.ListHarms(lender, gain)],
-                    };
-                    yield return route.WithInsurers(lender);
-                }
+                    Cost = 0,
+                    Cause = self.Name,
+                    Note = Note,
+                    Harms = [.. ManipulationRoutes.ListHarms(lender, gain)],
+                };
+                yield return route.WithInsurers(lender);
             }
         }
     }
 
-    private static double GetGain(IWiredInstance oracle, IWiredInstance lender, double band)
+    /// <summary>Returns the lenders that read a feed, directly or through other oracles.</summary>
+    private static IEnumerable<IWiredInstance> FindLenders(IWiredInstance feed)
+    {
+        List<IWiredInstance> found = [feed];
+        for (var next = 0; next < found.Count; next++)
+        {
+            if (IsOracle(found[next]))
+            {
+                found.AddRange([.. EconomicRoutes.FindReaders(found[next]).Except(found)]);
+            }
+        }
+
+        return found.Where(reader => reader.Kind.Family == Family.Lending);
+    }
+
+    private static bool IsOracle(IWiredInstance instance) => instance.Kind.Family == Family.Oracles;
+
+    private static IEnumerable<IWiredInstance> ListOracles(IWiredInstance reader) =>
+        reader.Kind.Slots.SelectMany(slot => reader.GetTargets(slot.Name)).Where(IsOracle);
+
+    private static Band FindWidest(IEnumerable<IWiredInstance> oracles, params string[] readers) =>
+        oracles.Select(oracle => FindBand(oracle, readers)).Append(Band.None).MaxBy(band => band.Width)!;
+
+    /// <summary>Returns the distance by which an oracle can stay behind the market, and the feed that sets it.</summary>
+    /// <param name="oracle">The oracle.</param>
+    /// <param name="readers">The oracles on the way from the lender, which a cycle would lead back to.</param>
+    private static Band FindBand(IWiredInstance oracle, string[] readers)
+    {
+        if (readers.Contains(oracle.Name))
+        {
+            return Band.None;
+        }
+
+        string[] path = [.. readers, oracle.Name];
+        var sources = oracle.GetTargets("sources");
+        switch (oracle.Parameters)
+        {
+            case PushFeed.Parameters feed:
+                // Frequent pushes keep the market from reaching the edge of a wide band.
+                var reach = MaxHourlyMove * Math.Sqrt(feed.Heartbeat / TimeSpan.SecondsPerHour);
+                return new Band(oracle.Name, Math.Min(feed.Deviation, reach));
+            case CompositeOracle.Parameters { Rule: CompositeOracle.Rule.Median } when sources.Count > 0:
+                // The median of an even number of sources is the mean of the middle two.
+                var bands = sources.Select(source => FindBand(source, path)).OrderBy(band => band.Width).ToList();
+                var upper = bands[bands.Count / 2];
+                return upper with { Width = (upper.Width + bands[(bands.Count - 1) / 2].Width) / 2 };
+            case CompositeOracle.Parameters:
+                return FindWidest(sources.Take(1), path);
+            default:
+                // An oracle of any other kind, including a plug-in's, is assumed to pass on the whole distance.
+                return FindWidest(ListOracles(oracle), path);
+        }
+    }
+
+    private static IEnumerable<Loan> ListLoans(IWiredInstance lender)
     {
         if (ManipulationRoutes.FindBook(lender) is { Pricing: not null } book)
         {
-            return GetGain(BookReserves.Get(book), asset => ManipulationRoutes.Prices(oracle, lender, asset), band);
+            return ListLoans(lender, BookReserves.Get(book));
         }
 
+        var band = FindWidest(ListOracles(lender));
         if (lender.Start() is not IPairLender { Loans: var loans })
         {
             // A plug-in's lender has no known cash, so its debt stands for the amount that can be borrowed.
             var stated = lender.FindValue("ltv") ?? lender.FindValue("liquidationThreshold");
-            return stated > 0 ? lender.FindValue("debt") * (1 - (1 - band) / stated) ?? 0 : 0;
+            return [new Loan(lender.FindValue("debt") ?? 0, stated ?? 0, band, Band.None)];
         }
 
         var ltv = loans.BorrowLimit[0][0];
         var pledgeable = loans.Caps.SupplyRoom[0][0] * loans.InitialPrice[0][0];
-        return ltv > 0 ? Math.Min(loans.Caps.Lendable[0][0], pledgeable * ltv) * (1 - (1 - band) / ltv) : 0;
+        return [new Loan(Math.Min(loans.Caps.Lendable[0][0], pledgeable * ltv), ltv, band, Band.None)];
     }
 
-    /// <summary>Returns the larger of the gains at the two edges of the band. Supply caps are ignored.</summary>
-    private static double GetGain(BookReserves reserves, Func<BookAsset, bool> isPriced, double band)
+    /// <summary>Returns the most profitable loan of each asset. Supply caps are ignored.</summary>
+    private static IEnumerable<Loan> ListLoans(IWiredInstance lender, BookReserves reserves)
     {
-        double Borrow(Reserve debt, Func<double, double> getShare)
+        var bands = reserves.All.ToDictionary(
+            reserve => reserve.Index,
+            reserve => FindWidest(lender.GetTargets($"{FactorPricing.OraclesKey}.{reserve.Asset.Factor}")));
+        foreach (var debt in reserves.All)
         {
-            var collaterals = reserves.All
-                .Where(pledged => isPriced(pledged.Asset) != isPriced(debt.Asset) && !pledged.Asset.IsFrozen);
-            var ltv = collaterals.Select(pledged => reserves.GetMaxLtv(pledged.Index, debt.Index)).Append(0).Max();
-
             // Without a figure for the cash, all deposits may be lendable.
             var tokens = reserves.GetLendable(debt.Index);
             var lendable = (tokens < Quantity.None ? tokens : debt.Supplied) * debt.Asset.Price;
-            return ltv > 0 ? lendable * Math.Max(getShare(ltv), 0) : 0;
-        }
 
-        var byIsPriced = reserves.All.ToLookup(reserve => isPriced(reserve.Asset));
-        return Math.Max(
-            byIsPriced[false].Sum(debt => Borrow(debt, ltv => 1 - (1 - band) / ltv)),
-            byIsPriced[true].Sum(debt => Borrow(debt, ltv => 1 + band - 1 / ltv)));
+            // An error cancels if one feed prices both assets.
+            var loans =
+                from pledged in reserves.All
+                where !pledged.Asset.IsFrozen && bands[pledged.Index].Feed != bands[debt.Index].Feed
+                let ltv = reserves.GetMaxLtv(pledged.Index, debt.Index)
+                select new Loan(lendable, ltv, bands[pledged.Index], bands[debt.Index]);
+            if (loans.MaxBy(loan => loan.Gain) is { } best)
+            {
+                yield return best;
+            }
+        }
+    }
+
+    /// <summary>The share by which the market can differ from an oracle, and the feed that allows it.</summary>
+    private sealed record Band(string? Feed, double Width)
+    {
+        public static Band None { get; } = new(Feed: null, Width: 0);
+    }
+
+    /// <summary>A loan of all the dollars that can be borrowed, at the edges of both bands.</summary>
+    private sealed record Loan(double Amount, double Ltv, Band Collateral, Band Debt)
+    {
+        public double Gain => Ltv > 0 ? Amount * (1 + Debt.Width - (1 - Collateral.Width) / Ltv) : 0;
+
+        public Band Widest => Debt.Width > Collateral.Width ? Debt : Collateral;
     }
 }

@@ -57,7 +57,7 @@ internal static class ManipulationRoutes
     }
 
     /// <summary>Returns the oracles that follow a pushed one, directly or through others.</summary>
-    public static List<Follower> ListFollowers(IWiredInstance self)
+    private static List<Follower> ListFollowers(IWiredInstance self)
     {
         List<Follower> found = [new(self, PassThrough: 1)];
         for (var next = 0; next < found.Count; next++)
@@ -105,7 +105,7 @@ internal static class ManipulationRoutes
         (reader.Parameters as IDataDependentParameters)?.GetBook();
 
     /// <summary>Returns true if a lender with several assets values one of them by an oracle.</summary>
-    public static bool Prices(IWiredInstance oracle, IWiredInstance lender, BookAsset asset) =>
+    private static bool Prices(IWiredInstance oracle, IWiredInstance lender, BookAsset asset) =>
         EconomicRoutes.Names(lender, $"{FactorPricing.OraclesKey}.{asset.Factor}", oracle);
 
     /// <summary>Returns the share of a push that another oracle follows, or 0 for any other reader.</summary>
@@ -268,5 +268,5 @@ internal static class ManipulationRoutes
     }
 
     /// <summary>An oracle, and the share of a push that it follows.</summary>
-    public sealed record Follower(IWiredInstance Oracle, double PassThrough);
+    private sealed record Follower(IWiredInstance Oracle, double PassThrough);
 }

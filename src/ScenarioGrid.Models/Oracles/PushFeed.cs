@@ -249,7 +249,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         {
             var canBePushed = self.GetTargets("venues").Count > 0 && Sources.FollowsVenues;
             var pushes = canBePushed ? ManipulationRoutes.List(self) : [];
-            return pushes.Concat(BandRoutes.List(self, Deviation, Heartbeat));
+            return pushes.Concat(BandRoutes.List(self));
         }
 
         /// <inheritdoc/>

@@ -322,6 +322,6 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             new("raises the annual loss, but no limit shows it", "Limit annualLoss, or stage the theft that it eases."),
         UntestedReason.Interest =>
             new("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps."),
-        _ => new("affects no exact or simulated figure", "Add a stress in which it matters, or leave it out."),
+        _ => new("changes no loss and no limited figure", "Add a stress in which it matters, or leave it out."),
     };
 }

@@ -19,7 +19,9 @@ internal static class RouteText
             FindingCode.RouteNotLimited => ", which is more than the limits allow",
             _ => finding.Figures.ContainsKey("cost") ? " at a profit" : " at an unknown cost",
         };
-        return Figures.Compact($"Route {finding.Subject} can take {amount}{problem}{DescribeInputs(data, finding)}");
+        var names = finding.Subject!.Split('.', 2);
+        var theft = $"A thief can take {amount} through {names[0]} ({names[1]}){DescribeOthers(finding)}";
+        return Figures.Compact(theft + problem + DescribeInputs(data, finding));
     }
 
     /// <summary>Returns the amount, the allowance, the rate or the cost, and the remedy.</summary>
@@ -41,9 +43,13 @@ internal static class RouteText
         }
 
         var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} of {names[0]} takes "
-            + $"{amount}{place}{inputs}, against an allowance of {allowance}. {reason}";
+            + $"{amount}{DescribeOthers(finding)}{place}{inputs}, against an allowance of {allowance}. {reason}";
         return new Note(text, remedy);
     }
+
+    private static string DescribeOthers(Finding finding) => finding.GetFigure("together") is { } total
+        ? $", and {Figures.FormatDollars(total)} in all by the same means"
+        : "";
 
     /// <summary>Returns the figures that are named after inputs, such as "pool.refillTime".</summary>
     private static IEnumerable<KeyValuePair<string, double>> ListInputs(Finding finding) =>
@@ -67,6 +73,14 @@ internal static class RouteText
         if (finding.GetFigure("cost") is not { } cost)
         {
             return ("Its cost is unknown.", Stage);
+        }
+
+        // No budget keeps an attacker from a route that is free.
+        if (cost == 0 && !finding.Figures.ContainsKey("capital"))
+        {
+            const string Close = "Narrow the feed's deviation band, lower the LTV or cap the loans. Or accept the "
+                + "amount with a limit in dollars above it.";
+            return ("It costs nothing.", Close);
         }
 
         if (finding.GetFigure("maxTakes") is { } exposure)

@@ -102,7 +102,7 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         string[] switches = [WellKnownNames.Parameters.BorrowersAdapt, WellKnownNames.Parameters.TradersAdapt];
         Add(instances.Where(spec => switches.Any(name => GetValue(spec, name) > 0)), FindingCode.PositionsAdapted,
             Assumed,
-            "Positions have adapted to the terms", "The figures do not describe the time just after a change.");
+            "Users have already adjusted their positions to the terms", "The figures do not describe the time just after a change.");
         Add(Lenders.Where(spec => GetChoice(spec, "policy") == "passive"), FindingCode.PassiveBorrowers, Background,
             "Borrowers never repay or add collateral");
         foreach (var alike in Lenders.GroupBy(spec => GetChoice(spec, "rules") ?? spec.Kind.Name))
@@ -204,7 +204,7 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         if (cases.Any(c => c.Settings is null) && cases.Any(c => c is { Settings: not null, Uncertainty: < 0 }))
         {
             yield return Caveat(
-                FindingCode.CasesNotCombined, NotTested, "Separately listed stresses, added to the others",
+                FindingCode.CasesNotCombined, NotTested, "Each listed stress case at the same time as the others",
                 "The case with all uncertainties at their worst leaves out the entries under uncertainties.cases.",
                 "List a combination there to test it.");
         }

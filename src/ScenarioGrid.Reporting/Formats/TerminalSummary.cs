@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -93,8 +94,10 @@ public sealed class TerminalSummary(ReportData data)
         List<StyledText> lines = [.. LayOutHead(budget.Stresses), .. gap, .. LayOutTable(budget), .. gap];
         var stressed = _screen.Rows.Where(row => row.Readings.Append(row.Worst).Any(reading =>
             reading is { StressCase: not null } or { Source: not (ReadingSource.Simulation or ReadingSource.Exact) }));
-        var cases = stressed.GroupBy(row => row.CaseName, row => $"{row.Metric.ShortLabel} {row.WorstFigure}".TrimEnd())
-            .Select(alike => $"{alike.Key}: {string.Join(", ", alike.Distinct())}");
+        static string Name(MetricRow row) =>
+            row.WorstFigure.Length == 0 ? row.Metric.ShortLabel : $"{row.Metric.ShortLabel} ({row.WorstFigure})";
+        var cases = stressed.GroupBy(row => row.CaseName, Name)
+            .Select(alike => $"For {Prose.List(alike.Distinct())}: {SettingLabels.ToLowerCase(alike.Key)}");
         lines.AddRange(LayOut(new LabelledRow("Worst case", [.. cases]), budget.Findings));
 
         // The victims give way to the findings on a crowded screen.

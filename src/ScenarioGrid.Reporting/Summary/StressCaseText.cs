@@ -20,9 +20,15 @@ public static class StressCaseText
     public static string GetPhrase(Campaign campaign, string name) =>
         SettingLabels.ToLowerCase(GetLabel(campaign, name));
 
-    /// <summary>Returns the label of each uncertainty that differs from its value in the scenario.</summary>
-    internal static IEnumerable<string> ListChanges(Campaign campaign, double[] levels) =>
-        FindChanges(campaign.StressCases, levels).Select(change => Figures.Compact(Describe(campaign, change)));
+    /// <summary>Returns each uncertainty that differs from the scenario, with its value there.</summary>
+    internal static IEnumerable<string> ListChanges(Campaign campaign, double[] levels)
+    {
+        // The words for a severity or a substitute already say what changes.
+        string Compare(Change change) => IsSeverity(change.Axis) || change.Axis.Target == AxisTarget.Substitute
+            ? Describe(campaign, change)
+            : $"{Describe(campaign, change)} instead of {FormatAsWritten(change.Axis, change.BaseValue)}";
+        return FindChanges(campaign.StressCases, levels).Select(Compare).Select(Figures.Compact);
+    }
 
     private static List<Change> FindChanges(Campaign campaign, string name) => FindChanges(
         campaign.StressCases,

@@ -194,7 +194,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
 
         double GetTotal(EvaluatedCell cell) =>
             filled.Sum(instance => ProposedChange.GetDebt(data.Plan, cell, instance));
-        var metric = new Metric("capacity", "Positions at full caps", MeasureGoal.CapitalEfficiency, Usd.Info);
+        var metric = new Metric("capacity", "Positions if the caps fill up", MeasureGoal.CapitalEfficiency, Usd.Info);
         var effect =
             new ExactEffect(metric with { IsExact = true }, GetTotal(change.Current), GetTotal(change.Proposal));
         return Axis.IsSame(effect.Before, effect.After) ? [] : [effect];

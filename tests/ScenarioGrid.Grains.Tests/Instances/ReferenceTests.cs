@@ -61,9 +61,26 @@ public sealed class ReferenceTests(RegistryFixture fixture) : IAsyncLifetime
         var offline = CampaignFile.Read("stored", bytes, MonitoringCluster.Catalog, _problems, campaign.Tables)!;
 
         Assert.Empty(InstanceReferences.Find(campaign.Text));
-        Assert.All(["aave version 1", "block 7", snapshot.Hash, "Warning: The reserve is frozen."],
-            part => Assert.Contains(part, offline.Description));
+        Assert.All(["aave version 1", "block 7", snapshot.Hash], part => Assert.Contains(part, offline.Snapshots[^1]));
+        Assert.Equal("Warning: The reserve is frozen.", offline.Description);
         Assert.Equal(20e6, GetLiquidity(offline));
+    }
+
+    [Theory]
+    [InlineData(3e6)]
+    [InlineData(20e6, "venue.from=pool")]
+    [InlineData(10e6, "venue.version=1", "venue.from=pool")]
+    [InlineData(5e6, "venue.from=pool", "venue.liquidity=5M USD")]
+    public async Task An_override_replaces_a_stated_instance_by_a_snapshot(double liquidity, params string[] overrides)
+    {
+        var text = Text.Replace("from: pool", "kind: stableswap-venue, liquidity: 3M USD");
+
+        var campaign = (await BindAsync(text, overrides))!;
+
+        var venue = campaign.Instances.Single(instance => instance.Name == "venue");
+        Assert.Equal(liquidity, GetLiquidity(campaign));
+        Assert.Equal(overrides.Length == 0, venue.Kind.Name == "stableswap-venue");
+        Assert.Equal(["eth"], venue.Slots["market"]);
     }
 
     [Theory]

@@ -1,6 +1,9 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.PassChecks;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Analysis.Refinement;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Analysis.PassChecks;
 
@@ -39,5 +42,25 @@ public sealed class BandRouteTests
 
         var route = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.RouteProfitable);
         Assert.Equal(isOpen ? "feed.stale price at lender" : null, route?.Subject);
+    }
+
+    /// <remarks>
+    /// 100M USD of BBB can be borrowed at an LTV of 95 %. With both markets 4 % off, the loan is worth 104M, and its
+    /// collateral costs 100M * 0.96 / 0.95, or 101.05M.
+    /// </remarks>
+    [Theory]
+    [InlineData("4 %", "4 %", 2.947e6)]
+    [InlineData("8 %", "0.01 %", 3.168e6)]
+    [InlineData("4 %", "0.5 %", null)]
+    public void The_bands_of_the_collateral_and_of_the_loan_add_up(string collateral, string loan, double? takes)
+    {
+        var file = Path.Combine(Corpus.Root, "tests", "cases", "two-bands", "campaign.yaml");
+        string[] overrides = [$"fa.deviation={collateral}", $"fb.deviation={loan}"];
+        var campaign = CampaignLoader.Load(file, BuiltInComponents.Catalog, overrides);
+
+        var assessment = AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses));
+
+        var route = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.RouteProfitable);
+        Assert.Equal(takes ?? 0, route?.GetFigure("takes") ?? 0, tolerance: 1e3);
     }
 }

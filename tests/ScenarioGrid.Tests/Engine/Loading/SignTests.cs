@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Engine.Yaml;
@@ -28,6 +29,32 @@ public class SignTests
     {
         AssertRejected("ALWAYS_MET", () => Parse("-30 %", $"limits: [{alwaysMet}]"));
         Assert.Single(Parse("-30 %", $"limits: [{control}]").Limits);
+    }
+
+    [Theory]
+    [InlineData("> -20 %", true)]
+    [InlineData("< 20 %", false)]
+    [InlineData("< -1 %", false)]
+    public void A_negative_floor_on_a_loss_is_a_mistake_of_sign(string bound, bool isRejected)
+    {
+        var problems = new DiagnosticBag();
+
+        CampaignFile.Read($$"""
+            version: 1
+            campaign: sign
+            paths: 80
+            scenario:
+              horizon: 1h
+              instances:
+                eth: {kind: gbm-market}
+                feed: {kind: push-feed, market: eth}
+                pool: {kind: constant-product-venue, market: eth}
+                fund: {kind: balanced-portfolio, oracle: feed, router: pool}
+            limits:
+              - fund.lost.p95 {{bound}}
+            """, BuiltInComponents.Catalog, problems);
+
+        Assert.Equal(isRejected ? "ALWAYS_MET" : null, problems.Sorted().SingleOrDefault()?.Code);
     }
 
     [Theory]
