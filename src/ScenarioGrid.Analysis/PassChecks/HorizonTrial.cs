@@ -42,9 +42,11 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     public HorizonTrial MultiplyWait(double factor) => WaitFor(Math.Floor(factor * WaitedTicks));
 
     /// <summary>Returns the trial with a number of base ticks beyond the horizon.</summary>
-    public HorizonTrial WaitFor(double ticks) =>
-        this with { Continuation =
-            Continuation with { Horizon = Campaign.Grid.Horizon + ticks * Campaign.Grid.BaseTick } };
+    public HorizonTrial WaitFor(double ticks)
+    {
+        var horizon = Campaign.Grid.Horizon + ticks * Campaign.Grid.BaseTick;
+        return this with { Continuation = Continuation with { Horizon = horizon } };
+    }
 
     /// <summary>Returns the error with which the continued case ends, or null.</summary>
     public string? FindError() => Inspector.Run(Requests)[^1].Error;

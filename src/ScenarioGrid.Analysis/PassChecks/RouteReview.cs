@@ -123,12 +123,13 @@ internal sealed class RouteReview
             reached.AddRange([.. Users[reached[next].Name].Where(user => names.Add(user.Name))]);
         }
 
+        bool IsExposed(Term term) =>
+            term.Measure is { Port.IsCreditLoss: true } loss && names.Contains(_campaign.Instances[loss.Instance].Name);
+        var limits = _campaign.Limits.Where(limit => names.Count > 0 && !limit.IsWaived && limit.Statistic != "mean");
         return
-            from limit in _campaign.Limits
-            where names.Count > 0 && !limit.IsWaived && limit.Statistic != "mean"
+            from limit in limits
             from term in ListTerms(limit)
-            where term.Measure is { Port.IsCreditLoss: true } loss
-                && names.Contains(_campaign.Instances[loss.Instance].Name) && limit.AdverseSign * term.Factor > 0
+            where IsExposed(term) && limit.AdverseSign * term.Factor > 0
             select new Allowance(limit, GetToleratedLoss(limit, term), term.Cases);
     }
 

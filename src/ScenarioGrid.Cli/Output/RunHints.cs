@@ -1,4 +1,3 @@
-using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -19,8 +18,7 @@ internal static class RunHints
         terminal.WriteMessage($"{message}; report: {Path.Combine(GetShortPath(folder), "report.html")}");
         terminal.WriteMessage($"forum post: {Path.Combine(GetShortPath(folder), "summary.md")}");
         var runs = Path.GetDirectoryName(GetShortPath(folder))!;
-        var isDefault = Path.GetFullPath(runs) == Path.GetFullPath(CommonOptions.DefaultRuns);
-        var command = ShellCommand.Format(isDefault ? ["ui"] : ["ui", "--runs", runs]);
+        var command = ShellCommand.Format(runs == "runs" ? ["ui"] : ["ui", "--runs", runs]);
         terminal.WriteMessage($"replay a path, or try other values: {command}");
     }
 

@@ -110,7 +110,6 @@ public static class CampaignFile
         var extraPaths = ReadExtraPaths(map, keys, limits.Count > 0, paths);
         var inputLabels = new SettingAnnotationBinder(system, keys, values).ReadInputLabels(map);
         var goals = GoalBinder.Read(map, measures.All, keys);
-        var isExhaustive = keys.Switch(map, "exhaustive");
         var assumptions = new AssumptionBinder(system, keys, values)
             .Read(map, sweep, stressCases, hasLimits: limits.Count > 0);
         CapFillDefaults.ApplyToVaried([.. stressCases.Axes, .. assumptions], system, problems);
@@ -127,7 +126,7 @@ public static class CampaignFile
             Seed = (ulong)seed,
             Paths = paths,
             ExtraPaths = extraPaths,
-            IsExhaustive = isExhaustive,
+            IsExhaustive = header.IsExhaustive,
             IsDraft = header.IsDraft,
             MissingInputs = header.MissingInputs,
             Adjustments = header.Adjustments,
@@ -174,7 +173,8 @@ public static class CampaignFile
         var adjustments = CampaignAdjustments.Read(map, keys);
         var isDraft = keys.Switch(map, "draft") || missingInputs.Length > 0 || adjustments.Exists(a => a.IsMaterial);
         var description = keys.OptionalText(map, "description") ?? "";
-        return new(name, description, isDraft, missingInputs, adjustments, InstanceReferences.ReadOrigins(map, keys));
+        var snapshots = InstanceReferences.ReadOrigins(map, keys);
+        return new(name, description, isDraft, missingInputs, adjustments, snapshots, keys.Switch(map, "exhaustive"));
     }
 
     /// <summary>Runs the checks that need the whole campaign, and gives it its time grid.</summary>
@@ -373,8 +373,8 @@ public static class CampaignFile
         return name?.Text ?? "";
     }
 
-    /// <summary>The keys that describe a campaign and do not affect its results.</summary>
+    /// <summary>The keys that concern the whole campaign, and need no other section to be read.</summary>
     private sealed record Header(
         string Name, string Description, bool IsDraft, string[] MissingInputs, List<Adjustment> Adjustments,
-        string[] Snapshots);
+        string[] Snapshots, bool IsExhaustive);
 }

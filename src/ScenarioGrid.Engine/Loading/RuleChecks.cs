@@ -95,14 +95,14 @@ internal static class RuleChecks
 
         var name = measure.BaseName;
         var missesRareEvents = !limit.Estimator.BoundsUnobservedEvents && !limit.Estimator.IsExtreme(limit.IsUpper);
+        var bestMoment = adverseSign > 0 ? Aggregation.Min : Aggregation.Max;
         return measure.Port switch
         {
             _ when adverseSign > 0 && measure.Port.Unit == Usd.Info =>
                 $"an upper limit in USD must name a loss; move {name} from measures to losses, and state the exposure",
             { Aggregation: Aggregation.Final } =>
                 $"the final value of {name} can hide a worse one; limit its min, max or mean, or make it a loss",
-            { Aggregation: Aggregation.Min or Aggregation.Max } port when (port.Aggregation == Aggregation.Max) != (
-                adverseSign > 0) =>
+            var port when port.Aggregation == bestMoment =>
                 $"{name} is measured at its best moment; measure it as {(adverseSign > 0 ? "max" : "min")}",
             _ when missesRareEvents && DependsOnChance(campaign, rule) =>
                 $"the {limit.Statistic} of {name} can miss a rare event; limit a percentile, or make it a loss",

@@ -70,7 +70,7 @@ internal static class BandRoutes
     private static Band FindWidest(IEnumerable<IWiredInstance> oracles, params string[] readers) =>
         oracles.Select(oracle => FindBand(oracle, readers)).Append(Band.None).MaxBy(band => band.Width)!;
 
-    /// <summary>Returns the distance by which an oracle can stay behind the market, and the feed that sets it.</summary>
+    /// <summary>Returns how far an oracle can stay behind the market, and the feed that decides that.</summary>
     /// <param name="oracle">The oracle.</param>
     /// <param name="readers">The oracles on the way from the lender, which a cycle would lead back to.</param>
     private static Band FindBand(IWiredInstance oracle, string[] readers)

@@ -30,10 +30,11 @@ internal static class TheftCharts
         }
 
         string Format(double dollars) => ComparedTheft.FormatAmount(theft, dollars);
+        var source = new FlowNode(theft.Source, $"{Format(theft.Stolen)} stolen", IsLoser: true);
+        var sale = new FlowEdge(theft.Proceeds, $"sells for {Format(theft.Proceeds)}");
         var plot = new FlowPlot(
-            new FlowNode(theft.Source, $"{Format(theft.Stolen)} stolen", IsLoser: true), new FlowNode(theft.Attack),
-            new FlowNode(venue), new FlowEdge(theft.Stolen),
-            new FlowEdge(theft.Proceeds, $"sells for {Format(theft.Proceeds)}"), [.. ListVenues(theft.Venues)]);
+            source, new FlowNode(theft.Attack), new FlowNode(venue), new FlowEdge(theft.Stolen), sale,
+            [.. ListVenues(theft.Venues)]);
         var caption = $"{DescribeSample(summary, theft)}.";
         if (theft.Lenders is [var lender])
         {

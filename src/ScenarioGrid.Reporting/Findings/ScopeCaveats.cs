@@ -81,9 +81,9 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
     {
         var instances = _campaign.Instances;
         List<LabelledFinding> findings = [];
-        void Add(IEnumerable<InstanceSpec> subjects, FindingCode code, FindingTopic topic, string text, string detail =
-            "") =>
-            findings.AddRange(ForAll(subjects, Caveat(code, topic, text, detail)));
+        void Add(
+            IEnumerable<InstanceSpec> owners, FindingCode code, FindingTopic topic, string text, string detail = "") =>
+            findings.AddRange(ForAll(owners, Caveat(code, topic, text, detail)));
 
         Add(instances.Where(spec => spec.FilledCaps.Any()), FindingCode.CapsFilled, Assumed,
             "Loans grow until each cap is full");
@@ -101,8 +101,8 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
             "It is not fitted to quotes, and determines what liquidations recover.");
         string[] switches = [WellKnownNames.Parameters.BorrowersAdapt, WellKnownNames.Parameters.TradersAdapt];
         Add(instances.Where(spec => switches.Any(name => GetValue(spec, name) > 0)), FindingCode.PositionsAdapted,
-            Assumed,
-            "Users have already adjusted their positions to the terms", "The figures do not describe the time just after a change.");
+            Assumed, "Users have already adjusted their positions to the terms",
+            "The figures do not describe the time just after a change.");
         Add(Lenders.Where(spec => GetChoice(spec, "policy") == "passive"), FindingCode.PassiveBorrowers, Background,
             "Borrowers never repay or add collateral");
         foreach (var alike in Lenders.GroupBy(spec => GetChoice(spec, "rules") ?? spec.Kind.Name))
@@ -174,15 +174,15 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
             {
                 var pinned =
                     Prose.List(attack.PinnedTactics.Select(key => key == WellKnownNames.Onset ? "onset" : key));
-                yield return Caveat(FindingCode.TacticsPinned, NotTested, $"Another {pinned} of {name}").About(
-                    attack.Name);
+                yield return Caveat(FindingCode.TacticsPinned, NotTested, $"Another {pinned} of {name}")
+                    .About(attack.Name);
             }
 
             if (searches[attack.Name].Sum(search => search.TacticsFailed) is > 0 and var failed)
             {
                 var text = $"{Prose.Count(failed, "tactic")} of {name} (simulation error)";
-                yield return Caveat(FindingCode.TacticsFailed, NotTested, text).About(attack.Name).With(
-                    "tactics", failed);
+                yield return Caveat(FindingCode.TacticsFailed, NotTested, text).About(attack.Name)
+                    .With("tactics", failed);
             }
         }
     }
@@ -201,10 +201,13 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         }
 
         var cases = _campaign.StressCases.All;
-        if (cases.Any(c => c.Settings is null) && cases.Any(c => c is { Settings: not null, Uncertainty: < 0 }))
+        var listed = cases.Where(c => c is { Settings: not null, Uncertainty: < 0 }).ToList();
+        if (cases.Any(c => c.Settings is null) && listed is [var first, .. var others])
         {
+            var rest = others.Count > 0 ? $" or {Prose.Count(others.Count, "other case")}" : "";
+            var text = $"{StressCaseText.GetLabel(_campaign, first.Name)}{rest}, on top of all other stresses";
             yield return Caveat(
-                FindingCode.CasesNotCombined, NotTested, "Each listed stress case at the same time as the others",
+                FindingCode.CasesNotCombined, NotTested, text,
                 "The case with all uncertainties at their worst leaves out the entries under uncertainties.cases.",
                 "List a combination there to test it.");
         }

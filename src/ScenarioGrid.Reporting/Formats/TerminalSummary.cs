@@ -96,8 +96,8 @@ public sealed class TerminalSummary(ReportData data)
             reading is { StressCase: not null } or { Source: not (ReadingSource.Simulation or ReadingSource.Exact) }));
         static string Name(MetricRow row) =>
             row.WorstFigure.Length == 0 ? row.Metric.ShortLabel : $"{row.Metric.ShortLabel} ({row.WorstFigure})";
-        var cases = stressed.GroupBy(row => row.CaseName, Name)
-            .Select(alike => $"For {Prose.List(alike.Distinct())}: {SettingLabels.ToLowerCase(alike.Key)}");
+        var cases = stressed.GroupBy(row => SettingLabels.ToLowerCase(row.CaseName), Name)
+            .Select(alike => Prose.Capitalise($"{Prose.List(alike.Distinct())}: {alike.Key}"));
         lines.AddRange(LayOut(new LabelledRow("Worst case", [.. cases]), budget.Findings));
 
         // The victims give way to the findings on a crowded screen.
@@ -148,7 +148,7 @@ public sealed class TerminalSummary(ReportData data)
         var isStressed =
             rows.Any(row => row.Reported is { StressCase: not null } or { Source: > ReadingSource.Tactic });
         bool IsMilder(Metric metric) => isStressed && metric is { Limit: null, IsExact: false };
-        table.AddText("Measure", row => row.Metric.Label + (IsMilder(row.Metric) ? " (scenario)" : ""));
+        table.AddText("Measure", row => row.Metric.Label + (IsMilder(row.Metric) ? " (base case)" : ""));
         foreach (var (index, column) in _screen.Summary.Columns.Index())
         {
             var heading = new TextColumn(ReadingText.GetLabel(column.Role), IsNumeric: true);

@@ -18,6 +18,8 @@ internal static class CampaignKeywords
             "missing: [the oracle of sUSDe]"),
         new("adjustments", "Changes that fit the campaign to its snapshots. The program writes them.",
             "adjustments: [{text: LINK has no oracle, material: true}]"),
+        new("snapshots", "The version and the source of each registered instance. The program writes them.",
+            "snapshots: [The instance pool is weth-usdc version 3.]"),
         new("exhaustive", "Evaluate every configuration in full. By default, one that clearly fails after few paths "
             + "is stopped.", "exhaustive: true"),
         new("peaks", "Measure each limited loss that can shrink at its peak, as the stress map does.", "peaks: true"),

@@ -168,7 +168,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
     };
 
     /// <summary>Returns true if a criterion is a high percentile of something other than a loss.</summary>
-    /// <remarks>"VaR 95" beside "p95" would suggest two different statistics, so such a screen uses only "p95".</remarks>
+    /// <remarks>"VaR 95" beside "p95" would suggest two statistics, so such a screen uses only "p95".</remarks>
     private static bool HasOtherPercentiles(Campaign campaign)
     {
         bool IsOtherPercentile(MeasureSpec measure, string name) =>

@@ -148,7 +148,10 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         var today = first.Role == CellRole.Current ? first.Configuration.Limits : [];
         var failures = today.Where(reading => reading.Mark == Verdict.Fail)
             .ExceptBy(reported.Limits.Select(reading => reading.StressCase), reading => reading.StressCase);
-        return [.. cases, .. DescribeWorst(reported, reported.Limits), .. DescribeWorst(first.Configuration, failures)];
+        var deciding = DescribeWorst(reported, reported.Limits);
+        var failing = DescribeWorst(first.Configuration, failures)
+            .Where(own => !deciding.Any(other => other.Stresses.SequenceEqual(own.Stresses)));
+        return [.. cases, .. deciding, .. failing];
     }
 
     /// <summary>Describes the stress case of the worst figure that has one.</summary>

@@ -204,7 +204,7 @@ public sealed class SummaryScreen(RunSummary summary)
     {
         var name = state.Check switch
         {
-            PassCheck.Losses => "with a limit on every loss",
+            PassCheck.Losses => "with thefts and bad debt limited",
             PassCheck.Routes => "against other thefts",
             PassCheck.Coverage => "in every case",
             PassCheck.Attacks => "against the best attack found",

@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
 using Ports = ScenarioGrid.Kernel.Components.WellKnownNames.Ports;
 using Slots = ScenarioGrid.Kernel.Components.WellKnownNames.Slots;
 
@@ -47,7 +46,7 @@ public sealed record TheftSummary(
     {
         var campaign = data.Campaign;
         var instances = data.Plan.WiringVariants.ResolveSlots(cell.Settings);
-        var totals = campaign.Measures.Where(measure => measure is { IsSum: false, Port.Name: Ports.VictimLoss }).ToList();
+        var totals = campaign.Measures.Where(m => m is { IsSum: false, Port.Name: Ports.VictimLoss }).ToList();
         var measures = campaign.Measures.Where(_ => totals.Count > 0).ToLookup(measure => measure.BaseName);
         TheftSummary? Read(MeasureSpec total)
         {

@@ -29,7 +29,9 @@ internal sealed class LossesBlock
         var ranked = _losses.SelectMany(losses => losses).Where(loss => loss.IsMaterial)
             .OrderByDescending(loss => loss.Mean).DistinctBy(loss => loss.Measure).ToList();
         var block = new TextBlock("losses", "Losses by instance", [], []);
-        return ranked.Count == 0 ? block : block with { Tables = CreateTable(ranked), Notes = [DescribeTotals(ranked)] };
+        return ranked.Count == 0
+            ? block
+            : block with { Tables = CreateTable(ranked), Notes = [DescribeTotals(ranked)] };
     }
 
     private IReadOnlyList<TextTable> CreateTable(List<InstanceLoss> ranked)

@@ -60,7 +60,10 @@ public sealed class InterruptedRunTests(SmallRun reference) : IDisposable
 
         NamedPipe.Create(Pipe);
         using var child = CliProcess.Start("resume", Id, "--runs", _folder.Path, "--workers", "1");
-        await child.WaitForMessageAsync(" sweep ends in ");
+
+        // A fast machine ends the sweep before it prints a forecast.
+        await await Task.WhenAny(
+            child.WaitForMessageAsync(" sweep ends in "), child.WaitForMessageAsync("configurations 12/12"));
         child.Signal(signal);
         var ended = await child.WaitForExitAsync();
         File.Delete(Pipe);

@@ -86,7 +86,7 @@ public class UncoveredLossTests
     {
         var bytes = Samples.Bytes(ReportFormats.Find(format), Create("perps.badDebt.p50 < 1B USD"));
 
-        Assert.Matches("5M for the backstop vault", Encoding.UTF8.GetString(bytes));
+        Assert.Matches("cost the backstop vault.* .?.5M", Encoding.UTF8.GetString(bytes));
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public class PathTimelineTests
             "hourlyLoss: 1M USD", "{at: 3h, shock: price-jump, market: eth, size: -50 %, fall: 2h, recovery: 24h}");
         Assert.Equal(
             [
-                "0d 03:00  stress begins: price jump on eth (size -50 %)",
+                "0d 03:00  ETH falls by 50 % in 2 hours and recovers over 1 day",
                 "0d 05:00  lender: bad debt $3M, most of it by 0d 08:00",
                 "0d 05:00  other: bad debt $3M, most of it by 0d 08:00",
                 "0d 06:00  lender and other: paused for 2 h",
@@ -61,9 +61,9 @@ public class PathTimelineTests
             "{at: 6h, crisis: dai-spike-2020, dai: eth, severity: 0.5}, "
             + "{at: 6h, shock: volatility, market: eth, multiple: 2}, "
             + "{at: 6h, shock: correlation, market: eth, severity: 0}", stressTick: "2m"));
-        Assert.Equal(
-            "0d 06:00  stress begins: crisis dai-spike-2020 (severity 0.5); volatility on eth (multiple 2)",
-            Assert.Single(timeline.Lines, l => l.Contains("stress", StringComparison.Ordinal)));
+        Assert.Matches(
+            "dai-spike-2020.* 50 % of its severity; [^;]*ETH[^;]* 2 times[^;]*$",
+            Assert.Single(timeline.Lines, line => line.StartsWith("0d 06:00", StringComparison.Ordinal)));
     }
 
     [Fact]
