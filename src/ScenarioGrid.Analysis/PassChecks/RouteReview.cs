@@ -109,9 +109,9 @@ internal sealed class RouteReview
         }
     }
 
-    /// <summary>Returns the allowances of the limits on credit losses that depend on an instance's token.</summary>
+    /// <summary>Returns the allowances of the limits on the losses that depend on an instance's token.</summary>
     /// <remarks>
-    /// A theft makes the token worthless to a lender that accepts it. A limit on the theft itself takes precedence,
+    /// A theft makes the token worthless to its holders and lenders. A limit on the theft itself takes precedence,
     /// because it states how much of it the user accepts.
     /// </remarks>
     private IEnumerable<Allowance> ListDownstream(IWiredInstance owner)
@@ -124,7 +124,8 @@ internal sealed class RouteReview
         }
 
         bool IsExposed(Term term) =>
-            term.Measure is { Port.IsCreditLoss: true } loss && names.Contains(_campaign.Instances[loss.Instance].Name);
+            term.Measure is { Port: { IsCreditLoss: true } or { Peak.Aggregation: Aggregation.Max } } loss
+            && names.Contains(_campaign.Instances[loss.Instance].Name);
         var limits = _campaign.Limits.Where(limit => names.Count > 0 && !limit.IsWaived && limit.Statistic != "mean");
         return
             from limit in limits

@@ -21,8 +21,20 @@ public static class MeasureLabels
 
         var estimator = GetStatistic(spec, statistic);
         var subject = GetNoun(campaign, spec);
-        var label = spec.Port.IsLoss ? estimator.GetLossLabel(subject) : estimator.GetLabel(subject);
+        var label = IsValueAtRisk(campaign, spec) ? estimator.GetLossLabel(subject) : estimator.GetLabel(subject);
         return label + GetSuffix(campaign, measure);
+    }
+
+    /// <summary>Returns true if a screen calls the high percentiles of a measure value at risk.</summary>
+    /// <remarks>"VaR 95" beside "p95" would suggest two statistics, so a screen with both uses only "p95".</remarks>
+    public static bool IsValueAtRisk(Campaign campaign, MeasureSpec measure)
+    {
+        bool IsOtherPercentile(MeasureSpec other, string name) =>
+            other is { IsExact: false, Port.IsLoss: false } && GetStatistic(other, name) is var used
+            && used.GetShortLabel(isLoss: true) != used.GetShortLabel(isLoss: false);
+        return measure.Port.IsLoss
+            && !campaign.Limits.Any(limit => IsOtherPercentile(campaign.Measures[limit.Measure], limit.Statistic))
+            && !campaign.Objectives.Any(goal => IsOtherPercentile(campaign.Measures[goal.Measure], goal.Statistic));
     }
 
     /// <summary>Returns the statistic whose labels describe a statistic of a measure.</summary>

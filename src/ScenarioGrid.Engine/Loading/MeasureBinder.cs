@@ -171,10 +171,10 @@ internal sealed class MeasureBinder
         if (_bounds.FindSatisfyingBound(spec) is not { } bound)
         {
             // "No worse than -20 %" would hold for any loss, however large.
-            if (!spec.IsUpper && value < 0 && _all[measure] is { IsSum: false, Port.Peak.Aggregation: Aggregation.Max })
+            if (!spec.IsUpper && value < 0 && IsLoss(measure))
             {
                 _keys.Problems.Add(node, "ALWAYS_MET", $"no loss can breach this limit, because {subject} counts a "
-                    + $"loss as positive; write {subject} < {QuantityFormat.Text(-value, unit, suffix)}");
+                    + $"loss as positive; limit a high percentile with < {QuantityFormat.Text(-value, unit, suffix)}");
                 return null;
             }
 
@@ -186,6 +186,11 @@ internal sealed class MeasureBinder
             + $"never {side} {QuantityFormat.Text(bound, unit, suffix)}; correct its comparison, sign or unit");
         return null;
     }
+
+    /// <summary>Returns true for a measure whose worst value is its highest, and for a plain sum of those.</summary>
+    private bool IsLoss(int measure) => _all[measure] is { Offset: 0, PricedParameters: [], FigureTerms: [] } spec
+        && spec.Factors.All(factor => factor > 0)
+        && spec.GetMeasuredTerms(measure).All(term => _all[term].Port.Peak?.Aggregation == Aggregation.Max);
 
     /// <summary>Resolves the subject of a limit, which may be a setting. Returns null after an error.</summary>
     private (int Measure, string Statistic)? FindLimited(SpecScalar at, string text)

@@ -114,16 +114,13 @@ internal static class RuleChecks
     /// <remarks>Noise counts too, because a threshold turns it into a rare event.</remarks>
     private static bool DependsOnChance(Campaign campaign, InstanceSpec rule)
     {
-        // A rule reads only earlier ones, so one pass from the last to the first finds them all.
-        HashSet<string> sources = [rule.Name];
-        foreach (var instance in campaign.Instances.Reverse())
+        List<InstanceSpec> sources = [rule];
+        for (var next = 0; next < sources.Count; next++)
         {
-            if (sources.Contains(instance.Name) && instance.Kind.Program is { } program)
-            {
-                sources.UnionWith(program.Reads.Select(link => link.Instance));
-            }
+            var read = sources[next].Kind.Program?.Reads.Select(link => link.Instance) ?? [];
+            sources.AddRange([.. campaign.Instances.IntersectBy(read, instance => instance.Name).Except(sources)]);
         }
 
-        return campaign.Instances.Any(instance => sources.Contains(instance.Name) && instance.Kind.Program?.Draws > 0);
+        return sources.Exists(source => source.Kind.Program?.Draws > 0);
     }
 }

@@ -28,6 +28,7 @@ public sealed class KeyCompromise(KeyCompromise.Parameters p) : Shock
     public sealed record Parameters
     {
         /// <summary>Organisations whose keys are stolen, the largest first. The default covers all of them.</summary>
+        [DisplayName("organisations robbed (64 means all)")]
         [Plausible(KeyParameters.MaxSigners, KeyParameters.MaxSigners)]
         [Bounds(1, KeyParameters.MaxSigners, IsInteger = true)]
         public Quantity<Count> Organisations { get; init; } = new(KeyParameters.MaxSigners);

@@ -16,9 +16,9 @@ internal static class TheftCharts
         var role = ReadingText.GetLabel(summary.Reported?.Role).ToLowerInvariant();
         var change = theft.HasToday ? $", today → {role}" : "";
         var thief = summary.Thefts.Any(other => other.Attack != theft.Shown.Attack) ? $" to {theft.Shown.Attack}" : "";
-        return new Chart(
-            "victims", $"Victims lose {theft.Total}{thief}", $"{DescribeSample(summary, theft.Shown)}{change}.",
-            [new SpreadPlot(Source: null, [.. bars])]);
+        var caption = $"{DescribeSample(summary, theft.Shown)}{change}. Holders include pools, and borrowers who pass "
+            + "a part of their loss on to lenders.";
+        return new Chart("victims", $"Victims lose {theft.Total}{thief}", caption, [new SpreadPlot(null, [.. bars])]);
     }
 
     /// <summary>Creates the flow in the reported configuration, or returns null if it has several lenders.</summary>
@@ -35,7 +35,7 @@ internal static class TheftCharts
         var plot = new FlowPlot(
             source, new FlowNode(theft.Attack), new FlowNode(venue), new FlowEdge(theft.Stolen), sale,
             [.. ListVenues(theft.Venues)]);
-        var caption = $"{DescribeSample(summary, theft)}.";
+        var caption = $"{DescribeSample(summary, theft)}. The thief gets less than the tokens were worth.";
         if (theft.Lenders is [var lender])
         {
             // A liquidation at another venue has no place in the picture.
@@ -46,7 +46,7 @@ internal static class TheftCharts
                 Loan = new FlowEdge(lender.Borrowed, $"borrows {Format(lender.Borrowed)}"),
                 Liquidation = lender.Router == venue ? liquidation : null,
             };
-            caption += " Bad debt and liquidations include the loans of honest borrowers.";
+            caption += " Bad debt and liquidations include honest borrowers' loans.";
         }
 
         var title = compared.HasToday ? "How the theft spreads after the change" : "How the theft spreads";

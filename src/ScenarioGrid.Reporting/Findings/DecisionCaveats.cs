@@ -119,9 +119,8 @@ internal sealed class DecisionCaveats(
             if (limit.ReachedAt is (var axis, var value) boundary)
             {
                 var parameter = summary.Parameters[axis];
-                var values = boundary.Describe(parameter);
-                var place = summary.Parameters.Count > 1 ? $"{parameter.Label} {values}" : Prose.Capitalise(values);
-                yield return Caveat(FindingCode.LimitReached, LimitReached, $"{place}: {limit.Label}")
+                var place = $"{SettingLabels.ToLowerCase(parameter.Label)} {boundary.Describe(parameter)}";
+                yield return Caveat(FindingCode.LimitReached, LimitReached, $"{limit.Label}, with {place}")
                     .About(limit.Expression).With("value", value) with { Parent = parameter.Name };
             }
         }

@@ -28,6 +28,7 @@ public sealed class TerminalSummary(ReportData data)
         new(Findings: 2, Objectives: 2, HasGaps: false), new(Findings: 1, Objectives: 2, HasGaps: false),
         new(Findings: 1, Objectives: 1, HasGaps: false), new(Findings: 1, Objectives: 1, HasGaps: false, Topics: 4),
         new(Findings: 1, Objectives: 1, HasGaps: false, Topics: 3),
+        new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 3),
         new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 2),
         new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 2, Limits: 8, Stresses: 4),
         new(Findings: 1, Objectives: 0, HasGaps: false, Topics: 1, Limits: 4, Stresses: 2),

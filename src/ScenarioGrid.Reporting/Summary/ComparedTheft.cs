@@ -1,4 +1,3 @@
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -28,9 +27,9 @@ internal sealed record ComparedTheft(TheftSummary? Reported, TheftSummary? Today
         ];
     }
 
-    /// <summary>Formats an amount of a theft, as in "$13M".</summary>
+    /// <summary>Formats an amount of a theft, as in "$12.7M". With two digits, parts would not add up.</summary>
     public static string FormatAmount(TheftSummary? theft, double dollars) =>
-        (theft is { IsPartial: true } ? "≥" : "") + Figures.Compact(Figures.FormatSampled(dollars, Usd.Info));
+        (theft is { IsPartial: true } ? "≥" : "") + Figures.Compact(Figures.FormatDollars(dollars));
 
     /// <summary>Returns the parties with their losses, largest first.</summary>
     public IEnumerable<ComparedVictim> ListVictims()

@@ -77,7 +77,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
         var name = spec.IsExact ? spec.Name : $"{spec.Name}.{statistic}";
         var noun = Prose.Capitalise(Prose.RemoveArticle(MeasureLabels.Get(campaign, measure)));
         var labelled = MeasureLabels.GetStatistic(spec, statistic);
-        var isValueAtRisk = spec.Port.IsLoss && !HasOtherPercentiles(campaign);
+        var isValueAtRisk = MeasureLabels.IsValueAtRisk(campaign, spec);
         var label = spec.IsExact ? noun : $"{noun}, {labelled.GetShortLabel(isValueAtRisk)}";
         return new Metric(name, label, campaign.GetGoal(measure), campaign.GetUnit(measure, statistic))
         {
@@ -166,17 +166,6 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
             FormatInFull(estimate.Value),
         _ => Format(estimate.Value),
     };
-
-    /// <summary>Returns true if a criterion is a high percentile of something other than a loss.</summary>
-    /// <remarks>"VaR 95" beside "p95" would suggest two statistics, so such a screen uses only "p95".</remarks>
-    private static bool HasOtherPercentiles(Campaign campaign)
-    {
-        bool IsOtherPercentile(MeasureSpec measure, string name) =>
-            measure is { IsExact: false, Port.IsLoss: false } && MeasureLabels.GetStatistic(measure, name) is var used
-            && used.GetShortLabel(isLoss: true) != used.GetShortLabel(isLoss: false);
-        return campaign.Limits.Any(limit => IsOtherPercentile(campaign.Measures[limit.Measure], limit.Statistic))
-            || campaign.Objectives.Any(goal => IsOtherPercentile(campaign.Measures[goal.Measure], goal.Statistic));
-    }
 
     private string Format(double value, double[] thresholds) => Figures.Compact(value switch
     {

@@ -204,7 +204,7 @@ public sealed class SummaryScreen(RunSummary summary)
     {
         var name = state.Check switch
         {
-            PassCheck.Losses => "with thefts and bad debt limited",
+            PassCheck.Losses => "with a limit on each main loss",
             PassCheck.Routes => "against other thefts",
             PassCheck.Coverage => "in every case",
             PassCheck.Attacks => "against the best attack found",

@@ -208,8 +208,9 @@ public sealed class PathTimeline
             : amount != 0 && from > 0 && until - from < _campaign.Grid.Horizon / 4;
         if (isListed)
         {
+            var isGradual = until - from > GetResolution(from);
             var text = $"{source.Port.DisplayName} {Text(amount, source)}"
-                + (until - from > GetResolution(from) ? $", most of it by {FormatTime(until)}" : "");
+                + (isGradual && until < _recording.SimulatedSeconds ? $", most of it by {FormatTime(until)}" : "");
             yield return new PathEvent(from, [Name(source)], text, Rank.Loss, Math.Abs(amount));
         }
     }

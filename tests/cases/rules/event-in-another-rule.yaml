@@ -1,4 +1,4 @@
-# The reserve is lost on 0.4 % of paths, by an event in another rule. Eighty paths rarely show that.
+# The reserve is lost on 0.4 % of paths, by an event two rules away. Eighty paths rarely show that.
 version: 1
 campaign: event-in-another-rule
 paths: 80
@@ -14,12 +14,17 @@ scenario:
       step:
         hit: max(hit, event(rate))
       measures: {hit: max}
+    mid:
+      kind: rule
+      every: 1h
+      step: {gone: hack.hit}
+      measures: {gone: max}
     fund:
       kind: rule
       every: 1h
       reserve: 100M USD
       step:
-        left: reserve * (1 - hack.hit)
+        left: reserve * (1 - mid.gone)
       measures: {left: min}
 limits:
   - fund.left.mean > 99.9M USD

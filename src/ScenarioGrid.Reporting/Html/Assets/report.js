@@ -452,7 +452,7 @@
   function drawFlow(view, plot, colours, top) {
     const area = { x: 0, y: top + 6, width: view.getWidth(), height: view.getHeight() - top - 8 };
     const isWide = area.width >= 560;
-    const box = { width: Math.min(116, area.width / (isWide ? 6 : 3.15)), height: 44 };
+    const box = { width: Math.min(116, area.width / (isWide ? 6 : 3.3)), height: 44 };
     const places = layOutFlow(plot, area, box, isWide);
     const edges = [plot.theft, plot.sale, plot.loan, plot.liquidation].filter(Boolean);
     const largest = Math.max(...edges.map(edge => edge.dollars));
@@ -483,6 +483,7 @@
     };
     const { source, thief, lender, venue, pools } = places;
     const sold = Math.min(1, (plot.sale.dollars + (plot.liquidation?.dollars ?? 0)) / largest);
+    const liquidation = plot.liquidation && { ...plot.liquidation, text: `${plot.liquidation.text} ${isWide ? '↓' : '→'}` };
     const saleOffset = plot.lender ? [-6, 20] : [0, -22];
     view.setOption({
       graphic: [
@@ -492,8 +493,8 @@
           ? link(plot.sale, thief, venue, saleOffset, plot.lender ? 'right' : 'center')
           : link(plot.sale, thief, venue, plot.lender ? [6, -16] : [18, 0], 'left')),
         ...(isWide
-          ? link(plot.liquidation, lender, venue, [-16, 0], 'right', false)
-          : link(plot.liquidation, lender, venue, [0, -18], 'center', true)),
+          ? link(liquidation, lender, venue, [-16, 0], 'right', false)
+          : link(liquidation, lender, venue, [0, -18], 'center', true)),
         ...plot.pools.map((pool, i) => curve(venue, pools[i], pool.share * sold)),
         ...['source', 'thief', 'lender', 'venue'].flatMap(name => node(plot[name], places[name])),
         ...plot.pools.flatMap((pool, i) => node(pool.node, pools[i])),

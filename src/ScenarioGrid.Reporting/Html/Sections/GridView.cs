@@ -81,11 +81,12 @@ public sealed record GridView(
         }
 
         var verdict = PlottedSweep.GetVerdict(configuration);
+        var otherBreaches = configuration.Limits.Count(reading => reading.Mark == Verdict.Fail) - 1;
         var remark = configuration.BindingLimit switch
         {
             null => "",
             { } limit when verdict == Verdict.Fail && sweep.Limits.Count > 1 =>
-                sweep.GetShortName(sweep.Summary.Limits[limit]),
+                sweep.GetShortName(sweep.Summary.Limits[limit]) + (otherBreaches > 0 ? $" +{otherBreaches}" : ""),
             _ when configuration.Reason == StatusReason.NotChecked => "not fully checked",
             _ => ReadingText.Describe(configuration.Reason),
         };

@@ -32,10 +32,12 @@ public class SignTests
     }
 
     [Theory]
-    [InlineData("> -20 %", true)]
-    [InlineData("< 20 %", false)]
-    [InlineData("< -1 %", false)]
-    public void A_negative_floor_on_a_loss_is_a_mistake_of_sign(string bound, bool isRejected)
+    [InlineData("fund.lost.p95 > -20 %", true)]
+    [InlineData("twice.p95 > -20 %", true)]
+    [InlineData("fund.lost.p95 < 20 %", false)]
+    [InlineData("fund.lost.p95 < -1 %", false)]
+    [InlineData("gain.p5 > -20 %", false)]
+    public void A_negative_floor_on_a_loss_is_a_mistake_of_sign(string limit, bool isRejected)
     {
         var problems = new DiagnosticBag();
 
@@ -50,8 +52,9 @@ public class SignTests
                 feed: {kind: push-feed, market: eth}
                 pool: {kind: constant-product-venue, market: eth}
                 fund: {kind: balanced-portfolio, oracle: feed, router: pool}
+            measures: {twice: 2 * fund.lost, gain: -1 * fund.lost}
             limits:
-              - fund.lost.p95 {{bound}}
+              - {{limit}}
             """, BuiltInComponents.Catalog, problems);
 
         Assert.Equal(isRejected ? "ALWAYS_MET" : null, problems.Sorted().SingleOrDefault()?.Code);

@@ -39,7 +39,6 @@ public class LossesBlockTests
         ];
         Assert.Equal(expected, GetRows(losses));
         Assert.Matches(" \\$100M.* \\$65M", losses.Notes[0].Text);
-        Assert.Matches("attacker: \\$60M.*arbitrageurs: \\$10M.*Holders: \\$30M", losses.Notes[1].Text);
     }
 
     [Theory]
@@ -50,7 +49,8 @@ public class LossesBlockTests
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Create(Limit, Theft)));
 
-        Assert.Matches(@"(?s)Who loses.*lend-1-0.*\$65M", text);
+        Assert.Matches(@"(?s)Lenders to the thief.*60M.*Token holders.*30M.*Liquidity providers.*10M", text);
+        Assert.Matches(@"(?s)Losses by instance.*lend-1-0.*\$65M", text);
         Assert.DoesNotMatch(@"165M\sUSD", text);
     }
 
@@ -75,10 +75,9 @@ public class LossesBlockTests
     [Fact]
     public void The_victims_of_a_theft_are_named_even_if_no_lender_has_bad_debt_yet()
     {
-        var losses =
-            GetLosses(Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 }));
+        var outcome = Create($"{Limit}store: []", new Dictionary<string, double> { ["sale.lenderLoss"] = 7e6 });
 
-        Assert.Contains("attacker: $7M", Assert.Single(losses.Notes).Text, StringComparison.Ordinal);
+        Assert.Contains(new VictimLoss("Lenders to the thief", 7e6), Assert.Single(outcome.Summarise().Thefts).Victims);
     }
 
     [Fact]

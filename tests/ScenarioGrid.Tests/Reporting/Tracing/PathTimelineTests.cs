@@ -19,7 +19,7 @@ public class PathTimelineTests
             "hourlyLoss: 1M USD", "{at: 3h, shock: price-jump, market: eth, size: -50 %, fall: 2h, recovery: 24h}");
         Assert.Equal(
             [
-                "0d 03:00  ETH falls by 50 % in 2 hours and recovers over 1 day",
+                "0d 03:00  ETH falls by 50 % in 2 hours and recovers with a half-life of 1 day",
                 "0d 05:00  lender: bad debt $3M, most of it by 0d 08:00",
                 "0d 05:00  other: bad debt $3M, most of it by 0d 08:00",
                 "0d 06:00  lender and other: paused for 2 h",
