@@ -103,7 +103,8 @@ internal static class RouteText
             finding.GetFigure("rate") is { } known ? $"{Figures.Format(known, Fraction.Info)} a year" : "unknown";
         var remedy = finding.Missing is { } missing
             ? $"Add the limit {missing}, or make the route smaller."
-            : $"Complete {instance}, and limit {instance}.annualLoss. 'scenariogrid exposure' shows what it lacks.";
+            : $"State what {instance} lacks, such as its owner, and limit {instance}.annualLoss. "
+                + "'scenariogrid exposure' names it.";
         return ($"Its rate is {rate}.", remedy);
     }
 }

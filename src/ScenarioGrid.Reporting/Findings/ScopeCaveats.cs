@@ -204,8 +204,9 @@ internal sealed class ScopeCaveats(ReportData data, EvaluatedCell cell)
         var listed = cases.Where(c => c is { Settings: not null, Uncertainty: < 0 }).ToList();
         if (cases.Any(c => c.Settings is null) && listed is [var first, .. var others])
         {
+            var name = Prose.Quote(StressCaseText.GetPhrase(_campaign, first.Name));
             var rest = others.Count > 0 ? $" or {Prose.Count(others.Count, "other case")}" : "";
-            var text = $"{StressCaseText.GetLabel(_campaign, first.Name)}{rest}, on top of all other stresses";
+            var text = $"All stresses combined with {name}{rest}";
             yield return Caveat(
                 FindingCode.CasesNotCombined, NotTested, text,
                 "The case with all uncertainties at their worst leaves out the entries under uncertainties.cases.",

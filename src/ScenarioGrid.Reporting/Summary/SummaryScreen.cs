@@ -170,7 +170,8 @@ public sealed class SummaryScreen(RunSummary summary)
             var missing = summary.Checks.Count - items.Count;
             var reason = summary.Reported?.Configuration.Reason ?? summary.Reason;
             var cause = reason.GetStatus() == RunStatus.Fail ? ", because a limit fails" : "";
-            var label = reason == StatusReason.Checked && missing == 0 ? "Also passes" : "Checks";
+            var allPass = missing == 0 && items.TrueForAll(item => item.Verdict == Verdict.Pass);
+            var label = reason == StatusReason.Checked && allPass ? "Also passes" : "Checks";
             return new LabelledRow(label, missing == 0 ? items : [.. items, $"{missing} skipped{cause}"]);
         }
     }
