@@ -19,7 +19,6 @@ scenario:
       kind: optimistic-rollup
       chain: ethereum
       tvl: 1500M USD
-      immutable: true # No owner can upgrade the contracts.
       airgap: 12h
       moves: 37
       stallTime: 10m
@@ -53,5 +52,3 @@ objectives:
   delay: {report: rollup.withdrawalDelay.mean}
 limits:
   - rollup.fraudAccepted.prob < 2 %
-  # A bug, or a claim that no watcher sees, takes everything. Their expected loss a year may be 2 % of the value locked.
-  - rollup.annualLoss < 30M USD

@@ -163,6 +163,11 @@ internal sealed class RouteReview
             .Where(limit => route.AnnualRate is null || limit.IsExact || limit.Statistic != "mean");
         double? GetAllowedAmount(LimitSpec limit, Term term)
         {
+            if (IsMeasuredBy(route, term))
+            {
+                return null;
+            }
+
             var bound = GetBound(limit, term);
             var isCeiling = limit.AdverseSign * term.Factor > 0;
             var isInDollars = limit.Estimator.GetUnit(term.Unit) == Usd.Info;
@@ -229,6 +234,10 @@ internal sealed class RouteReview
     /// <summary>Returns true if a defence or a small budget explains why a staged attack breaches no limit.</summary>
     private bool IsExcused(AttackRoute route, int[] namedCases) => FindAttacks(route, namedCases).Any()
         && (route.HasDefence || FindBudget(route, namedCases) < (route.Capital ?? route.Cost));
+
+    /// <summary>Returns true if a term is the outcome of an attempt that an attack makes in the term's case.</summary>
+    private bool IsMeasuredBy(AttackRoute route, Term term) => term.Name == route.Outcome
+        && FindAttacks(route, term.Cases).Any(attack => _plan.GetSchedule(_settings).Of(attack).Severity > 0);
 
     private IEnumerable<string> FindAttacks(AttackRoute route, int[] namedCases) =>
         route.StagedBy.Intersect(namedCases.SelectMany(named => _attacks[named]));

@@ -55,6 +55,12 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     public IReadOnlyList<string> StagedBy { get; init; } = [];
 
     /// <summary>
+    /// The event that shows whether a staged attempt succeeds, such as "rollup.fraudAccepted", if chance decides the
+    /// route. Where an attack of <see cref="StagedBy"/> makes the attempt, the simulation judges a limit on this event.
+    /// </summary>
+    public string? Outcome { get; init; }
+
+    /// <summary>
     /// True if something that the price ignores can stop the attack, such as a veto, a pause or the need for
     /// consecutive blocks.
     /// </summary>

@@ -20,7 +20,11 @@ internal static class DisputeRoutes
             .Where(other => other.Parameters is IDisputeAttack && other.GetTargets("target").Contains(self)).ToList();
         var priced = ListPriced(self, p, value, attackers.ConvertAll(attacker => (IDisputeAttack)attacker.Parameters))
             .Select(route => route.WithAttacks(attackers) with { HasDefence = RouteDeclarations.CanBePaused(self) });
-        var unrefuted = new AttackRoute("absent watchers", "an unrefuted claim", p.ClaimShare * value, fraudRate);
+        var unrefuted = new AttackRoute("absent watchers", "an unrefuted claim", p.ClaimShare * value, fraudRate)
+        {
+            StagedBy = attackers.ConvertAll(attacker => attacker.Name),
+            Outcome = $"{self.Name}.fraudAccepted",
+        };
         return priced.Prepend(unrefuted).Select(route => route.Harming(self, "fraudAccepted"));
     }
 
