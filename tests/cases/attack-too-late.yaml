@@ -1,5 +1,5 @@
 # The attacker must hold the price for the whole window, and the scenario ends first. The limit is met, but that proves
-# nothing, so the status is "not-tested".
+# nothing, so the status is open.
 version: 1
 campaign: too-late
 seed: 1

@@ -1,4 +1,4 @@
-# Wanted: the status is undecided. One tick of a day misses most of the drawdown, so the limit passes only there.
+# Wanted: the status is open. One tick of a day misses most of the drawdown, so the limit passes only there.
 version: 1
 campaign: long-tick
 seed: 1

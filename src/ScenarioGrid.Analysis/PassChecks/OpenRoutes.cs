@@ -35,8 +35,8 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         ? cases.FindAll(required => required.Tactic is null)
         : [];
 
-    /// <summary>The attacks that occur in each named case of any required case.</summary>
-    private List<string>[] Attacks => field ??= [.. campaign.NamedCases.Select((_, index) => ListAttacks(index))];
+    /// <summary>The shocks and attacks that occur in each named case of any required case.</summary>
+    private List<string>[] Stress => field ??= [.. campaign.NamedCases.Select((_, index) => ListStress(index))];
 
     private List<OpenRoute> All => field ??= [.. Stated.SelectMany(Review)];
 
@@ -78,15 +78,16 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         return ends.Concat(corners.OrderBy(changes => changes.Length));
     }
 
-    private List<string> ListAttacks(int namedCase)
+    private List<string> ListStress(int namedCase)
     {
         var plan = _plan.InCase(namedCase);
         var schedules = Stated.ConvertAll(required => plan.GetSchedule(required.Request.Settings));
         var attacks = plan.Campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Name);
-        return [.. attacks.Where(attack => schedules.Exists(schedule => schedule.Of(attack).Severity > 0))];
+        var names = attacks.Concat(plan.Campaign.Shocks.Select(shock => shock.Name));
+        return [.. names.Where(name => schedules.Exists(schedule => schedule.Of(name).Severity > 0))];
     }
 
-    private RouteReview ReviewAsStated(RequiredCase required) => new(_plan, required.Request.Settings, Attacks);
+    private RouteReview ReviewAsStated(RequiredCase required) => new(_plan, required.Request.Settings, Stress);
 
     private IEnumerable<OpenRoute> Review(RequiredCase required)
     {
@@ -104,7 +105,7 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         foreach (var changes in ListVariations(varied, includesDefaults: stated.Narrow.Count > 0))
         {
             var plan = CreatePlan(varied, changes);
-            var review = new RouteReview(plan, plan.Cells.Settings(0), Attacks);
+            var review = new RouteReview(plan, plan.Cells.Settings(0), Stress);
             foreach (var (owner, finding) in review.Open)
             {
                 if (stated.Narrow.Contains(finding.Subject!) || !stated.Contains(finding.Subject!))

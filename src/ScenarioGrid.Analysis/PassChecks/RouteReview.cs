@@ -18,7 +18,7 @@ internal sealed class RouteReview
 {
     private readonly ScenarioPlan _plan;
     private readonly double[] _settings;
-    private readonly List<string>[] _attacks;
+    private readonly List<string>[] _stress;
     private readonly Campaign _campaign;
     private readonly CaseFigures _figures;
     private readonly int[] _allCases;
@@ -27,15 +27,15 @@ internal sealed class RouteReview
 
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="settings">The settings of the case.</param>
-    /// <param name="attacks">The names of the attacks that occur in each named case.</param>
-    public RouteReview(ScenarioPlan plan, double[] settings, List<string>[] attacks)
+    /// <param name="stress">The names of the shocks and attacks that occur in each named case.</param>
+    public RouteReview(ScenarioPlan plan, double[] settings, List<string>[] stress)
     {
         _plan = plan;
         _settings = settings;
-        _attacks = attacks;
+        _stress = stress;
         _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign.WithAllMeasures(), settings);
         _figures = new CaseFigures(plan, settings);
-        _allCases = [.. Enumerable.Range(0, attacks.Length)];
+        _allCases = [.. Enumerable.Range(0, stress.Length)];
         var owners = _figures.IsValid ? _figures.Analysis.Instances : [];
         var all = owners.SelectMany(owner => _figures.Analysis.GetRoutes(owner.Name), Bind).ToList();
         _byCause = all.Where(bound => bound.Route.Cause is not null).ToLookup(bound => bound.Route.Cause);
@@ -72,7 +72,14 @@ internal sealed class RouteReview
     private BoundRoute Bind(IWiredInstance owner, AttackRoute route)
     {
         var own = ListAllowances(owner, route).ToList();
-        return new BoundRoute(owner.Name, route, own.Count > 0 || route.IsEconomic ? own : [.. ListDownstream(owner)]);
+        if (route.IsEconomic)
+        {
+            return new BoundRoute(owner.Name, route, own);
+        }
+
+        // Where a limited theft is staged, the simulation shows how much of it reaches the token's holders.
+        var downstream = ListDownstream(owner).Where(limit => own.Count == 0 || !IsRobbed(owner, route, limit.Cases));
+        return new BoundRoute(owner.Name, route, [.. own, .. downstream]);
     }
 
     private void Review(string owner, List<BoundRoute> routes)
@@ -110,10 +117,7 @@ internal sealed class RouteReview
     }
 
     /// <summary>Returns the allowances of the limits on the losses that depend on an instance's token.</summary>
-    /// <remarks>
-    /// A theft makes the token worthless to its holders and lenders. A limit on the theft itself takes precedence,
-    /// because it states how much of it the user accepts.
-    /// </remarks>
+    /// <remarks>A theft makes the token worthless to its holders and lenders.</remarks>
     private IEnumerable<Allowance> ListDownstream(IWiredInstance owner)
     {
         var reached = Users[owner.Name].Where(user => user.Kind.Family == Family.Markets).ToList();
@@ -123,15 +127,32 @@ internal sealed class RouteReview
             reached.AddRange([.. Users[reached[next].Name].Where(user => names.Add(user.Name))]);
         }
 
-        bool IsExposed(Term term) =>
-            term.Measure is { Port: { IsCreditLoss: true } or { Peak.Aggregation: Aggregation.Max } } loss
-            && names.Contains(_campaign.Instances[loss.Instance].Name);
+        var exposed = _campaign.Measures
+            .Where(loss => loss is { IsSum: false, Port: { IsCreditLoss: true } or { Peak: not null } })
+            .Where(loss => names.Contains(_campaign.Instances[loss.Instance].Name))
+            .ToLookup(loss => loss.Instance);
+
+        // A floor bounds a balance, and another measure can stand for a loss, as a portfolio's drawdown does.
+        bool Bounds(MeasureSpec limited, bool isCeiling) => exposed[limited.Instance].Any(
+            loss => loss.Port.Name == limited.Port.Name
+                ? isCeiling == (loss.Port.Peak?.Aggregation != Aggregation.Min)
+                : LossCoverage.Covers(_campaign, limited, loss));
         var limits = _campaign.Limits.Where(limit => names.Count > 0 && !limit.IsWaived && limit.Statistic != "mean");
         return
             from limit in limits
             from term in ListTerms(limit)
-            where IsExposed(term) && limit.AdverseSign * term.Factor > 0
-            select new Allowance(limit, GetToleratedLoss(limit, term), term.Cases);
+            let isCeiling = limit.AdverseSign * term.Factor > 0
+            where term.Measure is { } limited && Bounds(limited, isCeiling)
+            select new Allowance(limit, isCeiling ? GetToleratedLoss(limit, term) : 0, term.Cases);
+    }
+
+    /// <summary>Returns true if a shock or an attack steals from an instance in one of some named cases.</summary>
+    private bool IsRobbed(IWiredInstance owner, AttackRoute route, int[] namedCases)
+    {
+        bool Steals(ShockSpec shock) => owner.Kind.FindPort(shock.Kind.Shock!.StressInput) is { StartsLoss: true }
+            && shock.Targets.Any(target => _plan.WiringVariants.ResolveInstance(target, _settings) == owner.Name);
+        var shocks = _campaign.Shocks.IntersectBy(namedCases.SelectMany(named => _stress[named]), shock => shock.Name);
+        return shocks.Any(Steals) || FindAttacks(route, namedCases).Any();
     }
 
     /// <summary>Returns the value at which a term reaches a limit alone.</summary>
@@ -236,11 +257,13 @@ internal sealed class RouteReview
         && (route.HasDefence || FindBudget(route, namedCases) < (route.Capital ?? route.Cost));
 
     /// <summary>Returns true if a term is the outcome of an attempt that an attack makes in the term's case.</summary>
+    /// <remarks>A pinned tactic can keep the attacker from trying, as a claim below the bond does.</remarks>
     private bool IsMeasuredBy(AttackRoute route, Term term) => term.Name == route.Outcome
-        && FindAttacks(route, term.Cases).Any(attack => _plan.GetSchedule(_settings).Of(attack).Severity > 0);
+        && _campaign.Instances.IntersectBy(FindAttacks(route, term.Cases), attack => attack.Name)
+            .Any(attack => attack.PinnedTactics is [] && _plan.GetSchedule(_settings).Of(attack.Name).Severity > 0);
 
     private IEnumerable<string> FindAttacks(AttackRoute route, int[] namedCases) =>
-        route.StagedBy.Intersect(namedCases.SelectMany(named => _attacks[named]));
+        route.StagedBy.Intersect(namedCases.SelectMany(named => _stress[named]));
 
     /// <summary>Returns the largest budget with which this case stages a route, or null.</summary>
     private double? FindBudget(AttackRoute route, int[] namedCases)

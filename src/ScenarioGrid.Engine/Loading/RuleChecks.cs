@@ -110,17 +110,21 @@ internal static class RuleChecks
         };
     }
 
-    /// <summary>Returns true if a rule, or one that it reads however indirectly, draws random numbers.</summary>
+    /// <summary>Returns true if a rule, or one that affects it however indirectly, draws random numbers.</summary>
     /// <remarks>Noise counts too, because a threshold turns it into a rare event.</remarks>
     private static bool DependsOnChance(Campaign campaign, InstanceSpec rule)
     {
         List<InstanceSpec> sources = [rule];
         for (var next = 0; next < sources.Count; next++)
         {
-            var read = sources[next].Kind.Program?.Reads.Select(link => link.Instance) ?? [];
-            sources.AddRange([.. campaign.Instances.IntersectBy(read, instance => instance.Name).Except(sources)]);
+            sources.AddRange([.. campaign.Instances.Where(other => Affects(other, sources[next])).Except(sources)]);
         }
 
         return sources.Exists(source => source.Kind.Program?.Draws > 0);
     }
+
+    private static bool Affects(InstanceSpec source, InstanceSpec target) =>
+        target.Slots.Values.Any(names => names.Contains(source.Name))
+        || target.Kind.Program?.Reads.Any(link => link.Instance == source.Name) == true
+        || source.Kind.Program?.Driven.Any(link => link.Instance == target.Name) == true;
 }

@@ -1,4 +1,4 @@
-# Expected: the loss grows with the cap, or the status is not-tested.
+# Expected: the loss grows with the cap, or the status is open.
 # Caps are those of WETH on Aave Linea, July 2026. Borrowers are synthetic.
 version: 1
 campaign: cap-cut

@@ -1,4 +1,4 @@
-# The shortfall peaks near 6M USD and returns to 0, so the pass is conditional.
+# The shortfall peaks near 6M USD and returns to 0, so the result is open.
 version: 1
 campaign: loss-peaks
 paths: 80
