@@ -257,10 +257,8 @@ internal sealed class RouteReview
         && (route.HasDefence || FindBudget(route, namedCases) < (route.Capital ?? route.Cost));
 
     /// <summary>Returns true if a term is the outcome of an attempt that an attack makes in the term's case.</summary>
-    /// <remarks>A pinned tactic can keep the attacker from trying, as a claim below the bond does.</remarks>
     private bool IsMeasuredBy(AttackRoute route, Term term) => term.Name == route.Outcome
-        && _campaign.Instances.IntersectBy(FindAttacks(route, term.Cases), attack => attack.Name)
-            .Any(attack => attack.PinnedTactics is [] && _plan.GetSchedule(_settings).Of(attack.Name).Severity > 0);
+        && FindAttacks(route, term.Cases).Any(attack => _plan.GetSchedule(_settings).Of(attack).Severity > 0);
 
     private IEnumerable<string> FindAttacks(AttackRoute route, int[] namedCases) =>
         route.StagedBy.Intersect(namedCases.SelectMany(named => _stress[named]));

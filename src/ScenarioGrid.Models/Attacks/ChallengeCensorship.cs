@@ -73,9 +73,6 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private const double Decided = 2;
     private const double MaxClaim = 1e12;
 
-    /// <summary>Smallest claim that is searched, as a share of the value locked.</summary>
-    private const double MinSearchedClaim = 0.1;
-
     /// <summary>Share of the challenges in a block that a bribe can exclude.</summary>
     private readonly double _censoredShare = p.CensoredShare;
 
@@ -233,7 +230,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
     {
         var locked = TargetValue[0][0] > 0 ? Math.Min(TargetValue[0][0], MaxClaim) : MaxClaim;
-        return [new("claim", MinSearchedClaim * locked, locked), new("repeat", 0, 1)];
+        return [new("claim", DisputeRoutes.MinClaimShare * locked, locked), new("repeat", 0, 1)];
     }
 
     protected override void Step(in Tick tick, int i)
