@@ -18,11 +18,11 @@ public sealed partial class PathPagesTests
         var heading = page.Locator("#system h2");
         await Expect(heading).ToContainTextAsync("the worst of 16");
         await Expect(page.Locator(".timeline")).ToContainTextAsync("vaults: bad debt");
-        await Expect(page.Locator(".timeline")).ToContainTextAsync("price jump on eth");
+        await Expect(page.Locator(".timeline")).ToContainTextAsync("ETH falls by 50 % in 2 hours");
         await Expect(page.Locator("chart-figure svg path").Nth(10)).ToBeAttachedAsync();
 
-        await page.Locator("[data-chart=price] .plot").HoverAsync();
-        await Expect(page.Locator("[data-chart=price] .tip")).ToContainTextAsync("Price: $");
+        await page.Locator("[data-chart=price-eth] .plot").HoverAsync();
+        await Expect(page.Locator("[data-chart=price-eth] .tip")).ToContainTextAsync("Price: $");
         await _site.AssertHealthyAsync(page, $"path-{width}-{scheme}");
 
         var pathField = page.Locator("input[name=path]");
