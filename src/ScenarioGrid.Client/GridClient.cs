@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
@@ -78,20 +79,21 @@ public sealed class GridClient : IAsyncDisposable
     /// <summary>Connects to a cluster. Over HTTP, nothing is sent before the first call.</summary>
     /// <param name="address">
     /// The URLs of one or more silos, separated by commas. For an Orleans client on the trusted network, it is
-    /// <c>redis://host:port/clusterId</c>.
+    /// <c>redis://host:port/clusterId</c>. The cluster that <c>cluster up</c> started in the working directory is
+    /// <c>local</c>.
     /// </param>
     /// <param name="options">The options, or null for the defaults.</param>
     /// <param name="cancellationToken">Cancels the connection and all later calls.</param>
     public static Task<GridClient> ConnectAsync(
         string address, GridClientOptions? options = null, CancellationToken cancellationToken = default) =>
-        ConnectAsync(ClusterAddress.Parse(address), options, cancellationToken);
+        ConnectAsync(LocalCluster.Resolve(address), options, cancellationToken);
 
     /// <inheritdoc cref="ConnectAsync(string, GridClientOptions?, CancellationToken)"/>
     public static async Task<GridClient> ConnectAsync(
         ClusterAddress address, GridClientOptions? options = null, CancellationToken cancellationToken = default)
     {
         options ??= new GridClientOptions();
-        ICampaignService connection = address switch
+        ICampaignService connection = LocalCluster.Recognise(address) switch
         {
             HttpAddress http => ConnectOverHttp(http, options),
             RedisAddress redis => await ConnectOverOrleansAsync(redis, options, cancellationToken),
@@ -195,7 +197,7 @@ public sealed class GridClient : IAsyncDisposable
 
     private static HttpCampaignService ConnectOverHttp(HttpAddress address, GridClientOptions options)
     {
-        var token = options.Token ?? ClusterSecrets.ReadToken();
+        var token = options.Token ?? LocalCluster.ReadToken(address) ?? ClusterSecrets.ReadToken();
         var unencrypted = address.Urls.FirstOrDefault(url => url.Scheme == "http" && !url.IsLoopback);
         if (token is not null && unencrypted is not null)
         {
@@ -211,8 +213,14 @@ public sealed class GridClient : IAsyncDisposable
     {
         try
         {
-            var passwordFile = options.RedisPasswordFile ?? ClusterSecrets.GetRedisPasswordFile();
-            return await OrleansCampaignService.ConnectAsync(address, passwordFile, options.RetryTimeout, stop);
+            var local = LocalCluster.FindSecrets(address);
+            var passwordFile = options.RedisPasswordFile ?? local?.PasswordFile
+                ?? ClusterSecrets.GetRedisPasswordFile();
+            var certificateFile = options.CertificateFile ?? local?.CertificateFile
+                ?? ClusterSecrets.GetSecretPath(ClusterCertificate.FileVariable);
+            var certificate = certificateFile is null ? null : ClusterCertificate.Load(certificateFile);
+            return await OrleansCampaignService.ConnectAsync(
+                address, passwordFile, certificate, options.RetryTimeout, stop);
         }
         catch (LostConnectionException e)
         {

@@ -12,6 +12,10 @@ public sealed class GridClientOptions
     /// <summary>The file with the Redis password for a Redis address, or null for the one in the environment.</summary>
     public string? RedisPasswordFile { get; init; }
 
+    /// <summary>The file with the silos' certificate for a Redis address, or null for the one in the environment.
+    /// </summary>
+    public string? CertificateFile { get; init; }
+
     /// <summary>The time for which a call is repeated while the cluster does not respond.</summary>
     public TimeSpan RetryTimeout { get; init; } = DefaultRetryTimeout;
 

@@ -9,12 +9,14 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Storage;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Grains.Telemetry;
 using ScenarioGrid.Hosting.Logging;
 using ScenarioGrid.Hosting.Redis;
@@ -79,13 +81,14 @@ internal static class SiloHost
             new RedisStore(redis, $"sg:{settings.ServiceId}:{settings.ClusterId}:", authProbe));
         builder.Services.AddSingleton(settings.Limits);
         builder.Services.AddSingleton(settings);
-        builder.Services.AddHostedService<RetentionService>();
+        var history = new ClusterPeriod();
+        builder.Services.AddSingleton(history).AddHostedService<RetentionService>();
         builder.Services.AddSingleton<WarmUp>();
         builder.Services.AddHostedService<WarmUpService>();
         builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options, features)
             .AddScenarioGrid(catalog, settings.Workers, settings.TimeSliceTimeout)
             .AddDurableCampaigns()
-            .AddMonitoring(settings.Monitoring));
+            .AddMonitoring(settings.Monitoring with { ClusterRetention = history }));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
             s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));
         builder.Services.AddHostedService<DrainMonitor>();
@@ -101,6 +104,11 @@ internal static class SiloHost
         if (settings.Kubernetes)
         {
             features!.UseKubernetes(silo);
+        }
+
+        if (settings.Certificate is { } certificate)
+        {
+            silo.UseTls(certificate, tls => ClusterCertificate.RequireSameCertificate(tls, certificate));
         }
 
         silo.UseRedisClustering(o => o.ConfigurationOptions = options.Clone());

@@ -3,6 +3,9 @@ namespace ScenarioGrid.Runs;
 /// <summary>Writes files atomically: to a temporary name first, then flushed to disk and renamed.</summary>
 public static class AtomicFile
 {
+    /// <summary>The extension of a file that is still being written.</summary>
+    internal const string PartialExtension = ".partial";
+
     /// <summary>Writes a file that appears under its final name only once it is completely on disk.</summary>
     /// <exception cref="FileInUseException">Another program has the file open. It is unchanged.</exception>
     /// <exception cref="IOException">
@@ -17,12 +20,13 @@ public static class AtomicFile
 
     internal static void Write(string path, Action<Stream> write, bool keepsCopy, Action<string, string> replace)
     {
-        var partial = path + ".partial";
+        // A user's folder may contain a file of any fixed name. In a run folder, the next attempt replaces a leftover.
+        var partial = keepsCopy ? $"{path}.{Path.GetRandomFileName()}{PartialExtension}" : path + PartialExtension;
         try
         {
             // Delete and recreate the file, so that a symbolic link in its place is not followed.
             File.Delete(partial);
-            using (var file = new FileStream(partial, FileMode.CreateNew, FileAccess.ReadWrite, FileShare.None))
+            using (var file = CreateLike(partial, path))
             {
                 write(file);
                 file.Flush(flushToDisk: true);
@@ -49,6 +53,29 @@ public static class AtomicFile
             File.Delete(partial);
             throw;
         }
+    }
+
+    /// <summary>Creates a file with the permissions of the one that it will replace, if that exists.</summary>
+    private static FileStream CreateLike(string partial, string path)
+    {
+        var options = new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite, Share = FileShare.None,
+        };
+        if (OperatingSystem.IsWindows() || new FileInfo(path) is not { Exists: true, LinkTarget: null } replaced)
+        {
+            return new FileStream(partial, options);
+        }
+
+        // The mode at creation keeps readers out from the start, but the umask may narrow it.
+        options.UnixCreateMode = replaced.UnixFileMode;
+        var file = new FileStream(partial, options);
+        if (File.GetUnixFileMode(file.SafeFileHandle) != replaced.UnixFileMode)
+        {
+            File.SetUnixFileMode(file.SafeFileHandle, replaced.UnixFileMode);
+        }
+
+        return file;
     }
 
     private static void Replace(string partial, string path) =>

@@ -141,7 +141,7 @@ public sealed class RunFolder : IDisposable
     /// </exception>
     public static async Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool repair = false)
     {
-        var manifest = RunManifest.Read(Path.Combine(path, "manifest.json"));
+        var manifest = RunManifest.Read(Path.Combine(path, RunLayout.Manifest));
         RunCompatibility.CheckPlugins(manifest, catalog);
         var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
         RunCompatibility.CheckLayout(manifest, campaign);
@@ -342,7 +342,7 @@ public sealed class RunFolder : IDisposable
     }
 
     private static void WriteManifest(string folder, RunManifest manifest) =>
-        AtomicFile.Write(Path.Combine(folder, "manifest.json"), stream => stream.Write(manifest.ToBytes()));
+        AtomicFile.Write(Path.Combine(folder, RunLayout.Manifest), stream => stream.Write(manifest.ToBytes()));
 
     /// <summary>
     /// Verifies the hash of all results. A mismatch does not show which results are wrong, so a repair discards all of

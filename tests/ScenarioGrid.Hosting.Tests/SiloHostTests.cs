@@ -120,7 +120,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     {
         var address = (RedisAddress)ClusterAddress.Parse($"redis://{_silos.Redis.Address}");
         await using var connection = await OrleansCampaignService.ConnectAsync(
-            address, null, TimeSpan.FromMinutes(1), CancellationToken.None);
+            address, null, null, TimeSpan.FromMinutes(1), CancellationToken.None);
         Assert.Empty(await connection.Registry.ListInstancesAsync(Caller.Local));
         var error = await Assert.ThrowsAsync<GridException>(
             () => connection.Monitors.GetStatusAsync("none", Caller.Local));

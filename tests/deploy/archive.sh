@@ -86,8 +86,8 @@ mkfifo ui-output
 ui=$!
 exec 3<ui-output
 read -r -t 120 login_url <&3 || fail "ui printed no URL: $(cat ui-errors)"
-quietly get "$login_url"
-quietly get "${login_url%%/\?*}/runs/first/report"
+session=$(curl --fail --silent --noproxy '*' --cookie-jar cookies --write-out '%{redirect_url}' "$login_url")
+quietly get "${session}runs/first/report"
 expect_output 'id="summary"'
 expect_own_runtime "$ui"
 kill "$ui"

@@ -21,7 +21,7 @@ check_engine_version() {
 api() { curl -fsS --retry 5 -H "Authorization: Bearer $(<"$work/$1.token")" "${@:3}" "$url/api/v1$2"; }
 page() {
   local status
-  status=$(curl -sS --retry 5 -b "$work/$1.cookies" -o "$work/page" -w '%{http_code}' "$url$2")
+  status=$(curl -sS --retry 5 -b "$work/$1.cookies" -o "$work/page" -w '%{http_code}' "$(<"$work/$1.session")${2#/}")
   [ "$status" = 200 ] || fail "$2 returned $status to $1: $(head -c 300 "$work/page")"
   cat "$work/page"
 }
@@ -46,7 +46,8 @@ open_every_page() {
   for path in "${paths[@]}"; do
     page ada "$path"
   done >"$work/pages"
-  grep -oE '(href|src)="/[^"?#]*' "$work/pages" | cut -d '"' -f 2 | sort -u >"$work/links"
+  grep -oE '<(a|link|script|iframe) [^>]*(href|src)="[a-z.][^"?#:]*["?#]' "$work/pages" |
+    sed -E 's/.*(href|src)="//; s/.$//' | sort -u >"$work/links"
   while read -r path; do
     page ada "$path" >/dev/null
   done <"$work/links"
@@ -88,7 +89,8 @@ if [ "$1" = first ]; then
   scenariogrid token new --name bob --role submitter >"$work/bob.token" 2>>"$tokens"
   wait_for $$ api bob /campaigns
   for owner in ada bob; do
-    curl -fsS -c "$work/$owner.cookies" -d "token=$(<"$work/$owner.token")" "$url/login"
+    curl -fsS -c "$work/$owner.cookies" -d "token=$(<"$work/$owner.token")" -w '%{redirect_url}' "$url/login" \
+      >"$work/$owner.session"
   done
 
   step "running campaigns of 1,100 and 200 configurations"

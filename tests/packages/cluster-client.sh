@@ -29,8 +29,7 @@ unset SCENARIOGRID_RUNS SCENARIOGRID_PLUGINS SCENARIOGRID_CLUSTER
 scenariogrid run "$root/samples/Library/lending.yaml" --id alone >/dev/null
 hash=$(jq -er .resultHash runs/alone/manifest.json)
 scenariogrid cluster up --silos 1
-export SCENARIOGRID_REDIS_PASSWORD_FILE=$work/.scenariogrid/store.password
-for query in '.silos[0].http' '"redis://127.0.0.1:\(.store.port)/\(.clusterId)"'; do
+for query in '"local"' '.silos[0].http' '"redis://127.0.0.1:\(.store.port)/\(.clusterId)"'; do
   address=$(jq -er "$query" .scenariogrid/cluster.json)
   dotnet build/bin/ClusterClient/release/ClusterClient.dll "$address" | tee output
   grep -qx 'Status: Pass' output

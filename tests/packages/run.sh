@@ -95,8 +95,8 @@ ui_pid=$!
 exec 3<ui-output
 read -r -t 120 login_url <&3 || fail "ui printed no URL: $(cat ui-errors)"
 get() { curl --fail --silent --show-error --location --noproxy '*' --cookie cookies --cookie-jar cookies "$1"; }
-site=${login_url%%/\?*}
-quietly get "$login_url"
+site=$(curl --fail --silent --noproxy '*' --cookie-jar cookies --write-out '%{redirect_url}' "$login_url")
+site=${site%/}
 quietly get "$site/what-if/completions.json"
 expect_output "A vault that protects a floor value"
 quietly get "$site/runs/alone/report"

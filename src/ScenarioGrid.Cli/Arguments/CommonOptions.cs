@@ -135,6 +135,12 @@ internal static class CommonOptions
         };
     }
 
+    /// <summary>Returns the end of a message that suggests the id which a user may have meant, or nothing.</summary>
+    public static string SuggestId(string given, IReadOnlyList<string> ids) =>
+        ids.FirstOrDefault(id => id.StartsWith(given, StringComparison.Ordinal)) is { } longer
+            ? $"; write the complete id, such as '{longer}'"
+            : Suggestion.Text(given, ids);
+
     /// <summary>Returns true if an argument is the path of a run rather than its id.</summary>
     public static bool IsPath(string run) => Path.GetFileName(run) != run;
 

@@ -3,7 +3,6 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
-using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.Connection;
 
@@ -28,7 +27,16 @@ internal static class ClusterConnection
 
     /// <summary>Returns the status of a campaign, given its id or a unique prefix of the id.</summary>
     /// <exception cref="CommandException">No campaign matches, or several do.</exception>
-    public static async Task<CampaignStatus> FindAsync(this GridClient link, string id)
+    public static Task<CampaignStatus> FindAsync(this GridClient link, string id) =>
+        FindAsync(link, id, candidate => candidate.StartsWith(id, StringComparison.Ordinal));
+
+    /// <summary>Returns the status of the campaign with exactly this id, for a command that destroys work.</summary>
+    /// <exception cref="CommandException">There is no such campaign.</exception>
+    public static Task<CampaignStatus> FindExactAsync(this GridClient link, string id) =>
+        FindAsync(link, id, candidate => candidate == id);
+
+    /// <summary>Finds a campaign. One whose removal was interrupted has no status, but is still listed.</summary>
+    private static async Task<CampaignStatus> FindAsync(GridClient link, string id, Func<string, bool> matches)
     {
         CommonOptions.CheckCampaign(id);
         try
@@ -38,14 +46,14 @@ internal static class ClusterConnection
         catch (GridException e) when (e.Code is GridErrorCode.UnknownCampaign or GridErrorCode.StoreLost)
         {
             var all = await link.Service.ListAsync(link.Caller);
-            var found = all.Where(c => c.Campaign.StartsWith(id, StringComparison.Ordinal)).ToList();
+            var found = all.Where(c => matches(c.Campaign)).ToList();
             return found.Count switch
             {
                 1 => found[0],
                 0 when e.Code == GridErrorCode.StoreLost => throw new GridException(e.Code, e.Message),
                 0 => throw new CommandException(ExitCode.NotFound,
                     $"there is no campaign '{id}' at {link.Address}"
-                    + Suggestion.Text(id, all.Select(c => c.Campaign))),
+                    + CommonOptions.SuggestId(id, [.. all.Select(c => c.Campaign)])),
                 _ => throw new CommandException(
                     ExitCode.NotFound,
                     $"'{id}' is ambiguous; use {string.Join(" or ", found.Select(c => c.Campaign))}"),

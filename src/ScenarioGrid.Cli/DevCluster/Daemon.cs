@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.DevCluster;

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Grains.Hosting;
@@ -16,6 +17,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
 {
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(15);
+
+    private readonly ClusterFolder _files = new(folder);
 
     /// <summary>The plug-ins that new silos load.</summary>
     public IReadOnlyList<Plugin> Plugins { get; init; } = [];
@@ -34,11 +37,14 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     /// <exception cref="CommandException">A process failed to start.</exception>
     public async Task<ClusterState> UpAsync(int silos, int? port, CancellationToken stop)
     {
-        Directory.CreateDirectory(folder);
+        ClusterSecretFiles.PrepareFolder(_files);
         using var folderLock = Lock();
         var before = ClusterState.Read(folder);
+        CommonOptions.Require(before is null or { Schema: ClusterState.CurrentSchema } or { Urls: [] },
+            "the running silos are of an earlier release and have no token; stop them: scenariogrid cluster down");
         CheckPlugins(before);
         CheckConnections(before);
+        ClusterSecretFiles.CreateMissing(_files);
         var started = new List<ProcessStamp>();
         try
         {
@@ -95,7 +101,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     /// </summary>
     private void CheckPlugins(ClusterState? running)
     {
-        if (running?.Address is not null && (running.Plugins ?? "") != PluginIds)
+        if (running is { Urls: [_, ..] } && (running.Plugins ?? "") != PluginIds)
         {
             var loaded = string.IsNullOrEmpty(running.Plugins) ? "no plug-ins" : $"the plug-ins {running.Plugins}";
             throw new CommandException(ExitCode.Usage, $"the running silos have {loaded}; pass the same ones, or "
@@ -107,7 +113,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     /// monitor.</summary>
     private void CheckConnections(ClusterState? running)
     {
-        if (running?.Address is not null && running.ConnectionsFile != ConnectionsFile)
+        if (running is { Urls: [_, ..] } && running.ConnectionsFile != ConnectionsFile)
         {
             var used = running.ConnectionsFile is { } file ? $"with --connections-file {file}" : "without that option";
             throw new CommandException(ExitCode.Usage, "--connections-file differs from the running silos, which "
@@ -122,7 +128,7 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         if (store is null || !store.Process.IsAlive)
         {
             // Only running silos need the old port. After a reboot, another program may have it.
-            var storePort = before?.Address is null ? FreePort.Reserve() : before.Store.Port;
+            var storePort = before is { Urls: [_, ..] } ? before.Store.Port : FreePort.Reserve();
             store = await StoreProgram.StartAsync(folder, storePort, terminal, stop);
             started.Add(store.Process);
         }
@@ -165,7 +171,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         var plugins = Plugins.SelectMany(plugin => (string[])[PluginOption.Name, plugin.FullPath]);
         var process = Daemon.Start(log,
         [
-            .. Programs.GetCliCommand(), "silo", .. StoreProgram.GetSiloArguments(folder, state.Store),
+            .. Programs.GetCliCommand(), "silo", "--redis", $"127.0.0.1:{Programs.Format(state.Store.Port)}",
+            .. ClusterSecretFiles.GetSiloArguments(_files),
             "--cluster-id", state.ClusterId, "--address", "127.0.0.1", "--silo-port", Programs.Format(ports.Silo),
             "--gateway-port", Programs.Format(ports.Gateway), "--http", http.ToString().TrimEnd('/'),
             "--workers", Programs.Format(workers), .. connections, .. plugins,
@@ -222,7 +229,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
         try
         {
             return new FileStream(
-                Path.Combine(folder, "lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+                _files.GetFile(ClusterSecretFiles.LockFile), FileMode.OpenOrCreate, FileAccess.ReadWrite,
+                FileShare.None);
         }
         catch (IOException e)
         {

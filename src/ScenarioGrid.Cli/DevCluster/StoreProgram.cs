@@ -1,7 +1,7 @@
 using System.Net.Sockets;
-using System.Security.Cryptography;
-using System.Text;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Cli.DevCluster;
@@ -16,7 +16,6 @@ internal static class StoreProgram
     private const string Redis = "redis-server";
     private const string Garnet = "garnet";
     private const string LogFile = "store.log";
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);
 
     /// <summary>Returns the path of redis-server, or null if it is not on the PATH.</summary>
@@ -42,13 +41,6 @@ internal static class StoreProgram
         }
 
         var password = GetPasswordFile(folder);
-        if (!File.Exists(password) || string.IsNullOrWhiteSpace(BoundedFile.ReadAllText(password)))
-        {
-            // An existing file would keep its permissions.
-            File.Delete(password);
-            Write(password, Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32)) + "\n");
-        }
-
         var program = redis is null ? Garnet : Redis;
         var data = Path.GetFullPath(Path.Combine(folder, program));
         string[] command = redis is null
@@ -57,10 +49,6 @@ internal static class StoreProgram
         Directory.CreateDirectory(data);
         return new LocalStore(Daemon.Start(Path.Combine(folder, LogFile), command), port, program);
     }
-
-    /// <summary>Returns the arguments that connect a silo to the store.</summary>
-    public static IReadOnlyList<string> GetSiloArguments(string folder, LocalStore store) =>
-        ["--redis", $"127.0.0.1:{Programs.Format(store.Port)}", "--redis-password-file", GetPasswordFile(folder)];
 
     /// <summary>Waits until the store accepts connections.</summary>
     /// <exception cref="CommandException">The store exited or did not respond in time.</exception>
@@ -90,13 +78,13 @@ internal static class StoreProgram
         }
     }
 
-    private static string GetPasswordFile(string folder) => Path.GetFullPath(Path.Combine(folder, "store.password"));
+    private static string GetPasswordFile(string folder) => new ClusterFolder(folder).PasswordFile;
 
     /// <summary>Writes the Redis configuration and returns its path.</summary>
     private static string WriteRedisConfiguration(string folder, string data, int port)
     {
         var file = Path.Combine(folder, "redis.conf");
-        Write(file, $"""
+        SecretFile.Write(file, $"""
             bind 127.0.0.1
             port {Programs.Format(port)}
             dir "{data}"
@@ -106,20 +94,7 @@ internal static class StoreProgram
             save ""
             daemonize no
             maxmemory-policy noeviction
-
             """);
         return file;
-    }
-
-    private static void Write(string path, string text)
-    {
-        var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = OwnerOnly;
-        }
-
-        using var file = new FileStream(path, options);
-        file.Write(Encoding.UTF8.GetBytes(text));
     }
 }

@@ -25,7 +25,7 @@ internal static class OutcomePrinter
         switch (output)
         {
             case "json" or "csv":
-                OutputFile.Write("-", stream => ReportFormats.Find(output).Write(data, stream));
+                OutputFile.StandardOutput.Write(stream => ReportFormats.Find(output).Write(data, stream));
                 break;
             case "jsonl":
                 foreach (var cell in outcome.AllResults.Select(data.Evaluate).OfType<EvaluatedCell>())

@@ -3,22 +3,132 @@ using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
 
-/// <summary>A file that a command writes, or standard output for "-".</summary>
-internal static class OutputFile
+/// <summary>A file that a command writes for its user, or standard output for "-".</summary>
+/// <remarks>Commands reserve their output before they start work, so a refusal loses nothing.</remarks>
+internal sealed class OutputFile
 {
-    /// <summary>Writes a file atomically and prints its path. For "-", prints the content instead.</summary>
-    /// <exception cref="IOException">The file cannot be written. No partial file is left.</exception>
-    public static void Write(string path, Action<Stream> write)
+    private OutputFile(string path) => Name = path;
+
+    public static OutputFile StandardOutput { get; } = new("-");
+
+    /// <summary>The path, as the user wrote it.</summary>
+    public string Name { get; }
+
+    public bool IsStandardOutput => Name == StandardOutput.Name;
+
+    /// <summary>Returns a file that can be written without destroying data of another kind.</summary>
+    /// <param name="path">The path, or "-".</param>
+    /// <param name="kind">The kind of the new content.</param>
+    /// <param name="option">The option with which the user can choose another path.</param>
+    /// <param name="inputs">The names of the files from which the content is derived.</param>
+    /// <exception cref="CommandException">The file exists and must not be replaced.</exception>
+    public static OutputFile Reserve(string path, OutputKind kind, string option, IEnumerable<string>? inputs = null)
     {
-        if (path == "-")
+        var problem = path switch
+        {
+            "" => $"{option} needs the name of a file",
+            "-" => null,
+            _ when FindObstacle(path, kind, inputs ?? []) is { } obstacle =>
+                $"{path} {obstacle} and is not overwritten; choose another path with {option}",
+            _ => null,
+        };
+        return problem is null ? new OutputFile(path) : throw new CommandException(ExitCode.Usage, problem);
+    }
+
+    /// <summary>Returns a file whose name the program has chosen in a folder of its own.</summary>
+    public static OutputFile InOwnFolder(string path) => new(path);
+
+    /// <summary>Writes text as UTF-8.</summary>
+    public void Write(string text) => Write(stream => stream.Write(Encoding.UTF8.GetBytes(text)));
+
+    /// <summary>Writes the content. A file is replaced atomically, and a pipe or a device is written into.</summary>
+    /// <exception cref="IOException">The file cannot be written. No partial file is left.</exception>
+    public void Write(Action<Stream> write)
+    {
+        if (IsStandardOutput)
         {
             using var console = new ConsoleStream();
             write(console);
-            return;
+        }
+        else if (Path.Exists(Name) && FindContent(Name) is null)
+        {
+            WriteInPlace(write);
+        }
+        else
+        {
+            var isLink = new FileInfo(Name).LinkTarget is not null;
+            AtomicFile.WriteResult(isLink ? FindContent(Name)!.FullName : Name, write);
+        }
+    }
+
+    /// <summary>Writes the content, and prints the path if it is that of a regular file.</summary>
+    public void WriteAndPrintPath(Action<Stream> write)
+    {
+        Write(write);
+        if (!IsStandardOutput && FindContent(Name) is not null && !Name.StartsWith("/dev/", StringComparison.Ordinal))
+        {
+            Terminal.WriteLine(Name);
+        }
+    }
+
+    private static string? FindObstacle(string path, OutputKind kind, IEnumerable<string> inputs)
+    {
+        if (Directory.Exists(path))
+        {
+            return "is a folder";
         }
 
-        AtomicFile.WriteResult(path, write);
-        Terminal.WriteLine(path);
+        if (kind == OutputKind.New)
+        {
+            return Path.Exists(path) ? "exists" : null;
+        }
+
+        if (FindContent(path) is not { } file)
+        {
+            return null;
+        }
+
+        if (RunLayout.IsFileOfRun(file.FullName))
+        {
+            return "belongs to a run";
+        }
+
+        if (kind.HasWritten(file.FullName))
+        {
+            return null;
+        }
+
+        // A run records only the names of its inputs, because it may have been moved.
+        if (inputs.Any(input => Path.GetFileName(input).Equals(file.Name, StringComparison.OrdinalIgnoreCase)))
+        {
+            return "has the name of an input of this run";
+        }
+
+        var hasExtension = kind.Extensions.Contains(file.Extension, StringComparer.OrdinalIgnoreCase);
+        return hasExtension ? null : $"is not {kind.Name}";
+    }
+
+    /// <summary>Returns the file to which a path leads, or null if it has no content to lose.</summary>
+    /// <remarks>Pipes and devices have a length of 0, like empty files.</remarks>
+    private static FileInfo? FindContent(string path)
+    {
+        var file = new FileInfo(path);
+        var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true);
+        return target is FileInfo { Exists: true, Length: > 0 } content ? content : null;
+    }
+
+    private void WriteInPlace(Action<Stream> write)
+    {
+        using var file = new FileStream(Name, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
+        try
+        {
+            write(file);
+        }
+        catch when (file is { CanSeek: true, Length: > 0 })
+        {
+            file.SetLength(0);
+            throw;
+        }
     }
 
     /// <summary>Passes UTF-8 text on to <see cref="Console.Out"/> as it is written, and keeps none of it.</summary>

@@ -12,6 +12,9 @@ public abstract record ClusterAddress
     /// <summary>The address as shown in messages. It contains no secret.</summary>
     public abstract string Text { get; }
 
+    /// <summary>The folder with the secrets for this address if it is that of a local cluster, or null.</summary>
+    public string? SecretsFolder { get; init; }
+
     /// <summary>Parses a Redis URL or a comma-separated list of HTTP URLs.</summary>
     /// <exception cref="ClusterConnectionException">The text is not a valid cluster address.</exception>
     public static ClusterAddress Parse(string text)

@@ -17,6 +17,9 @@ public enum ConnectionFailure
 
     /// <summary>The cluster kept rejecting requests because of a rate limit or a full queue.</summary>
     Busy,
+
+    /// <summary>The address names a local cluster, and none of its silos is running.</summary>
+    NotRunning,
 }
 
 /// <summary>A failure to use a cluster that the client does not retry any further.</summary>

@@ -35,6 +35,11 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
         return new SubmitResponse(response.Campaign, response.IsNew, response.Cells);
     }
 
+    /// <summary>Returns a secret that logs in one browser at this silo, as the parameter <c>secret</c> of a page.
+    /// </summary>
+    public async Task<string> CreateLoginSecretAsync() =>
+        (await _http.RequestJsonAsync<LoginSecretDocument>(HttpMethod.Post, "api/v1/login-secrets")).Secret;
+
     public async Task<int> WriteTableAsync(TableChunk chunk, Caller caller)
     {
         var path = $"{TablePath(chunk.Hash, chunk.Offset)}&length={Format(chunk.Length)}";

@@ -1,3 +1,4 @@
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
@@ -37,16 +38,18 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     /// <summary>Connects to a cluster.</summary>
     /// <param name="address">The Redis server and the cluster id.</param>
     /// <param name="passwordFile">The file with the Redis password, or null.</param>
+    /// <param name="certificate">The certificate that the silos require, or null.</param>
     /// <param name="timeout">The time for which connecting is retried.</param>
     /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <exception cref="LostConnectionException">Redis or all silos were unreachable until the timeout.</exception>
     public static async Task<OrleansCampaignService> ConnectAsync(
-        RedisAddress address, string? passwordFile, TimeSpan timeout, CancellationToken cancellationToken)
+        RedisAddress address, string? passwordFile, X509Certificate2? certificate, TimeSpan timeout,
+        CancellationToken cancellationToken)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         limit.CancelAfter(timeout);
         var options = CreateRedisOptions(address, passwordFile);
-        var host = BuildHost(address, options, async token =>
+        var host = BuildHost(address, options, certificate, async token =>
         {
             await Task.Delay(RetryDelay, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return !limit.IsCancellationRequested;
@@ -130,8 +133,9 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         await RedisProbe.FindProblemAsync(options) is { } problem
             ? FormattableString.Invariant($"Redis at {address.Host}:{address.Port} {problem}; check the address, and ")
                 + "that Redis is running and reachable from this machine"
-            : $"Redis responds, but no silo of cluster '{address.ClusterId}' does; start a silo, or name another "
-                + "cluster with redis://host:port/clusterId";
+            : $"Redis responds, but no silo of cluster '{address.ClusterId}' does; start a silo, name another "
+                + "cluster with redis://host:port/clusterId, or set "
+                + $"{ClusterCertificate.FileVariable} to the certificate of the silos if they have one";
 
     private static ConfigurationOptions CreateRedisOptions(RedisAddress address, string? passwordFile)
     {
@@ -142,14 +146,21 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     }
 
     private static IHost BuildHost(
-        RedisAddress address, ConfigurationOptions options, Func<CancellationToken, Task<bool>> retry)
+        RedisAddress address, ConfigurationOptions options, X509Certificate2? certificate,
+        Func<CancellationToken, Task<bool>> retry)
     {
         var serviceId = Environment.GetEnvironmentVariable(RedisOptions.ServiceIdVariable);
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
-        builder.UseOrleansClient(client => client
-            .UseRedisClustering(o => o.ConfigurationOptions = options)
-            .AddOutgoingGrainCallFilter(call => call.TargetId.IsSystemTarget() ? call.Invoke() : CallAsync(call))
-            .UseConnectionRetryFilter((_, token) => retry(token)));
+        builder.UseOrleansClient(client =>
+        {
+            client.UseRedisClustering(o => o.ConfigurationOptions = options)
+                .AddOutgoingGrainCallFilter(call => call.TargetId.IsSystemTarget() ? call.Invoke() : CallAsync(call))
+                .UseConnectionRetryFilter((_, token) => retry(token));
+            if (certificate is not null)
+            {
+                client.UseTls(certificate, tls => ClusterCertificate.RequireSameCertificate(tls, certificate));
+            }
+        });
         builder.Services.Configure<ClusterOptions>(o =>
         {
             o.ClusterId = address.ClusterId;

@@ -1,14 +1,19 @@
+using System.Security.AccessControl;
+using System.Security.Principal;
+using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Client.Security;
 
-/// <summary>Reads files that contain secrets or grant access, and checks their permissions.</summary>
+/// <summary>Reads and writes files that contain secrets or grant access, and checks their permissions.</summary>
 public static class SecretFile
 {
     private const UnixFileMode Others = UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute
         | UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
 
     private const UnixFileMode Writers = UnixFileMode.GroupWrite | UnixFileMode.OtherWrite;
+
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     // Container engines mount secrets in these folders, with permissions that the silo cannot change.
     private static readonly string[] SecretMounts = ["/run/secrets/", "/var/run/secrets/"];
@@ -30,6 +35,50 @@ public static class SecretFile
         {
             return null;
         }
+    }
+
+    /// <summary>Replaces a file with a line of text that only its owner can read.</summary>
+    public static void Write(string file, string line) => Write(file, Encoding.UTF8.GetBytes(line + "\n"));
+
+    /// <summary>Replaces a file with one that only its owner can read. On Windows, its folder decides that.</summary>
+    public static void Write(string file, byte[] content)
+    {
+        // The permissions are set at creation, because a later change does not affect a reader that has the file open.
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
+        if (!OperatingSystem.IsWindows())
+        {
+            options.UnixCreateMode = OwnerOnly;
+        }
+
+        var partial = file + ".partial";
+        File.Delete(partial);
+        using (var stream = new FileStream(partial, options))
+        {
+            stream.Write(content);
+        }
+
+        File.Move(partial, file, overwrite: true);
+    }
+
+    /// <summary>Creates a folder if necessary, and closes it to all other users.</summary>
+    /// <exception cref="UnauthorizedAccessException">The folder belongs to another user.</exception>
+    public static void CreatePrivateFolder(string path)
+    {
+        var folder = Directory.CreateDirectory(path);
+        if (!OperatingSystem.IsWindows())
+        {
+            folder.UnixFileMode = OwnerOnly | UnixFileMode.UserExecute;
+            return;
+        }
+
+        using var user = WindowsIdentity.GetCurrent();
+        var security = new DirectorySecurity();
+        security.SetAccessRuleProtection(isProtected: true, preserveInheritance: false);
+        security.AddAccessRule(new FileSystemAccessRule(
+            user.User!, FileSystemRights.FullControl,
+            InheritanceFlags.ContainerInherit | InheritanceFlags.ObjectInherit, PropagationFlags.None,
+            AccessControlType.Allow));
+        folder.SetAccessControl(security);
     }
 
     private static string? CheckPermissions(string file, UnixFileMode forbiddenModes, string verb, string fixMode)

@@ -99,8 +99,8 @@ internal static class VersionHistory
     /// <summary>Returns the time at which the oldest version expires. It is counted from the version's replacement.
     /// </summary>
     public static DateTimeOffset? GetNextExpiry(InstanceState state, MonitoringOptions options) =>
-        state.Versions.Length > 1 && options.Retention > TimeSpan.Zero
-            ? state.Versions[1].Summary.StoredAt + options.Retention
+        state.Versions.Length > 1 && options.EffectiveRetention is { Ticks: > 0 } period
+            ? state.Versions[1].Summary.StoredAt + period
             : null;
 
     public static GridException Conflict(string message) => new(GridErrorCode.Conflict, message);

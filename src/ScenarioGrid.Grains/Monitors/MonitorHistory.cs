@@ -96,8 +96,8 @@ internal sealed class MonitorHistory(StoredValue<MonitorRecord> stored, MonitorS
     private static long GetFirstRecentPage(MonitorRecord monitor) =>
         GetPage(monitor.Recent is [var first, ..] ? first.Number : monitor.Entries + 1);
 
-    private DateTimeOffset GetCutoff() => services.Options.Retention > TimeSpan.Zero
-        ? services.Time.GetUtcNow() - services.Options.Retention
+    private DateTimeOffset GetCutoff() => services.Options.EffectiveRetention is { Ticks: > 0 } period
+        ? services.Time.GetUtcNow() - period
         : DateTimeOffset.MinValue;
 
     private async Task DeleteExpiredAsync()

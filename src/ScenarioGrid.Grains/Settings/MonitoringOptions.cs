@@ -30,6 +30,12 @@ public sealed record MonitoringOptions
     /// </summary>
     public TimeSpan Retention { get; init; }
 
+    /// <summary>The period that replaces this silo's <see cref="Retention"/> in a cluster, or null.</summary>
+    public ClusterPeriod? ClusterRetention { get; init; }
+
+    /// <summary>The retention period that applies now.</summary>
+    public TimeSpan EffectiveRetention => ClusterRetention?.Value ?? Retention;
+
     /// <summary>The time after which an evaluation that has not ended is cancelled and reported as an error.</summary>
     public TimeSpan MaxRunTime { get; init; } = TimeSpan.FromHours(1);
 

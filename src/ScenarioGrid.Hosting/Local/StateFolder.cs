@@ -1,5 +1,3 @@
-using System.Text;
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Web.Security;
 
@@ -12,7 +10,6 @@ public sealed class StateFolder : IDisposable
 {
     private const string LockFile = "lock";
     private const string AccessFile = "access";
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     private readonly FileStream _lock;
 
@@ -36,14 +33,9 @@ public sealed class StateFolder : IDisposable
     public static StateFolder? TryLock(string path)
     {
         var fullPath = Path.GetFullPath(path);
-        if (OperatingSystem.IsWindows())
+        if (!Directory.Exists(fullPath))
         {
-            Directory.CreateDirectory(fullPath);
-        }
-        else
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(fullPath)) ?? fullPath);
-            Directory.CreateDirectory(fullPath, OwnerOnly | UnixFileMode.UserExecute);
+            SecretFile.CreatePrivateFolder(fullPath);
         }
 
         FileStream lockFile;
@@ -74,36 +66,11 @@ public sealed class StateFolder : IDisposable
     public void Dispose() => _lock.Dispose();
 
     /// <summary>Creates the token of the local user, which replaces any earlier one.</summary>
-    internal string CreateToken()
-    {
-        var (token, line) = TokenFile.CreateToken(
-            Caller.Local.Name, Caller.Local.Role, TimeProvider.System.GetUtcNow().AddYears(10));
-        WritePrivateFile(TokensFile, line);
-        return token;
-    }
+    internal string CreateToken() => TokenFile.CreateForLocalUser(TokensFile);
 
     /// <summary>Stores the address and token with which the owner's other processes can reach this one.</summary>
     internal void PublishAccess(string url, string token) =>
-        WritePrivateFile(Path.Combine(FullPath, AccessFile), $"{url} {token}");
+        SecretFile.Write(Path.Combine(FullPath, AccessFile), $"{url} {token}");
 
     internal void WithdrawAccess() => File.Delete(Path.Combine(FullPath, AccessFile));
-
-    private static void WritePrivateFile(string path, string line)
-    {
-        // The permissions are set at creation, because a later change does not affect a reader that has the file open.
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = OwnerOnly;
-        }
-
-        var partial = path + ".partial";
-        File.Delete(partial);
-        using (var file = new FileStream(partial, options))
-        {
-            file.Write(Encoding.UTF8.GetBytes(line + "\n"));
-        }
-
-        File.Move(partial, path, overwrite: true);
-    }
 }

@@ -9,12 +9,13 @@ namespace ScenarioGrid.Hosting.Retention;
 [GrainInterfaceType("ScenarioGrid.IRetentionGrain")]
 internal interface IRetentionGrain : IGrainWithIntegerKey, IRemindable
 {
-    /// <summary>
-    /// Sets the retention period and schedules <see cref="Sweep"/> to run regularly. Zero stops the schedule and keeps
-    /// results indefinitely.
-    /// </summary>
+    /// <summary>Reports the periods of one silo, where zero means for ever. See <see cref="AgreedPeriod"/>.</summary>
+    /// <param name="campaigns">The period for the campaigns that people have submitted.</param>
+    /// <param name="monitorRuns">The period for the runs of monitors.</param>
+    /// <param name="history">The period for old snapshots and the history of monitors.</param>
+    /// <returns>The cluster's period for <paramref name="history"/>, which the silos apply themselves.</returns>
     [Alias("SetPeriod")]
-    Task SetPeriod(TimeSpan period);
+    Task<TimeSpan> Report(TimeSpan campaigns, TimeSpan monitorRuns, TimeSpan history);
 
     /// <summary>
     /// Deletes expired table uploads, and the campaigns that ended longer ago than the retention period. This clean-up

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Hosting.Retention;
@@ -8,53 +7,72 @@ namespace ScenarioGrid.Hosting.Retention;
 /// <inheritdoc cref="IRetentionGrain"/>
 [GrainType("retention")]
 internal sealed class RetentionGrain(
-    [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository campaigns,
-    IJobStore store, IOptions<ReminderOptions> reminders, ILogger<RetentionGrain> log) : Grain, IRetentionGrain
+    [PersistentState("retention")] IPersistentState<RetentionState> state, CampaignRepository repository,
+    IJobStore store, IOptions<ReminderOptions> reminders, TimeProvider time, ILogger<RetentionGrain> log)
+    : Grain, IRetentionGrain
 {
     private const string Reminder = "sweep";
 
     private static readonly TimeSpan MaxSweepInterval = TimeSpan.FromHours(1);
 
-    public async Task SetPeriod(TimeSpan period)
+    private readonly AgreedPeriod _campaigns = new();
+    private readonly AgreedPeriod _monitorRuns = new();
+    private readonly AgreedPeriod _history = new();
+    private DateTimeOffset? _firstReport;
+    private bool _hasReminder;
+
+    /// <summary>Whether all running silos have reported. Until then, a stored period may be too short.</summary>
+    private bool IsAgreed => time.GetUtcNow() - _firstReport >= AgreedPeriod.MinWait;
+
+    public async Task<TimeSpan> Report(TimeSpan campaigns, TimeSpan monitorRuns, TimeSpan history)
     {
-        var interval = GetSweepInterval(period);
-        var hasNewInterval = interval != GetSweepInterval(state.State.Period);
-        if (state.State.Period != period)
+        var now = time.GetUtcNow();
+        _firstReport ??= now;
+        var stored = state.State;
+        var interval = GetSweepInterval();
+        var before = (stored.Period, stored.MonitorRunPeriod, stored.HistoryPeriod);
+        stored.Period = _campaigns.Update(stored.Period, campaigns, now);
+        stored.MonitorRunPeriod = _monitorRuns.Update(stored.MonitorRunPeriod ?? monitorRuns, monitorRuns, now);
+        stored.HistoryPeriod = _history.Update(stored.HistoryPeriod ?? history, history, now);
+        if (before != (stored.Period, stored.MonitorRunPeriod, stored.HistoryPeriod))
         {
-            state.State.Period = period;
             await state.WriteStateAsync();
+            log.LogInformation(
+                "campaigns are kept for {Days} days, runs of monitors for {RunDays} and history for {HistoryDays}; "
+                + "0 means for ever", stored.Period.TotalDays, stored.MonitorRunPeriod.Value.TotalDays,
+                stored.HistoryPeriod.Value.TotalDays);
         }
 
         // Registering again would restart the reminder's hour, so frequent silo starts could postpone it for ever.
-        var reminder = await this.GetReminder(Reminder);
-        if (period > TimeSpan.Zero && (reminder is null || hasNewInterval))
+        if (interval != GetSweepInterval() || (!_hasReminder && await this.GetReminder(Reminder) is null))
         {
-            await this.RegisterOrUpdateReminder(Reminder, interval, interval);
+            await this.RegisterOrUpdateReminder(Reminder, GetSweepInterval(), GetSweepInterval());
         }
-        else if (period <= TimeSpan.Zero && reminder is not null)
-        {
-            await this.UnregisterReminder(reminder);
-        }
+
+        _hasReminder = true;
+        return IsAgreed ? stored.HistoryPeriod.Value : TimeSpan.Zero;
     }
 
     public async Task<long> Sweep()
     {
-        await campaigns.Tables.SweepAsync();
-        if (state.State.Period == TimeSpan.Zero)
+        await repository.Tables.SweepAsync();
+        if (!IsAgreed)
         {
             return state.State.DeletedCount;
         }
 
         var now = await store.GetTimeAsync();
         var deleted = 0;
-        foreach (var expired in (await campaigns.ListAsync(isActive: false)).Where(c =>
-            c.State is CampaignState.Completed or CampaignState.Cancelled
-            && now - c.EndedMs > state.State.Period.TotalMilliseconds))
+        foreach (var ended in (await repository.ListAsync(isActive: false)).Where(c => !c.IsActive))
         {
-            await campaigns.RemoveAsync(expired.Id);
-            deleted++;
-            log.LogInformation("campaign {Campaign} ended more than {Days} days ago and was deleted",
-                expired.Id, state.State.Period.TotalDays);
+            var period = ended.IsOfMonitor ? state.State.MonitorRunPeriod.GetValueOrDefault() : state.State.Period;
+            if (period > TimeSpan.Zero && now - ended.EndedMs > period.TotalMilliseconds)
+            {
+                await repository.RemoveAsync(ended.Id);
+                deleted++;
+                log.LogInformation(
+                    "campaign {Campaign} ended more than {Days} days ago and was deleted", ended.Id, period.TotalDays);
+            }
         }
 
         if (deleted > 0)
@@ -69,9 +87,10 @@ internal sealed class RetentionGrain(
     public Task ReceiveReminder(string reminderName, TickStatus status) => Sweep();
 
     /// <summary>Returns an hour, or the retention period if it is shorter, as far as reminders allow.</summary>
-    private TimeSpan GetSweepInterval(TimeSpan period)
+    private TimeSpan GetSweepInterval()
     {
-        var interval = period < MaxSweepInterval ? period : MaxSweepInterval;
-        return new[] { interval, reminders.Value.MinimumReminderPeriod }.Max();
+        TimeSpan[] periods = [MaxSweepInterval, state.State.Period, state.State.MonitorRunPeriod.GetValueOrDefault()];
+        return new[] { periods.Where(period => period > TimeSpan.Zero).Min(), reminders.Value.MinimumReminderPeriod }
+            .Max();
     }
 }

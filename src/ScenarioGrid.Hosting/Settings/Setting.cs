@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Plugins;
 
 namespace ScenarioGrid.Hosting.Settings;
@@ -43,6 +44,10 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting GatewayPort { get; } = new(
         "gateway-port", "30000", "port for Orleans clients; 0: a free one");
 
+    public static Setting CertificateFile { get; } = new(
+        "certificate-file", null, "PKCS #12 file that all silos and Orleans clients share, to authenticate each other",
+        ClusterCertificate.FileVariable);
+
     public static Setting Http { get; } = new("http", "http://127.0.0.1:8080", "URL of the HTTP server; none: no HTTP");
 
     public static Setting Hosts { get; } = new(
@@ -69,7 +74,8 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "time-slice-timeout-seconds", "60", "time after which a worker thread is considered stuck and is replaced");
 
     public static Setting RetentionDays { get; } = new(
-        "retention-days", "30", "days for which the results of an ended campaign are kept; 0: no limit");
+        "retention-days", null,
+        "days for which ended campaigns are kept; 0: no limit; default: no limit, but 30 for the runs of monitors");
 
     public static Setting CampaignsPerOwner { get; } = new(
         "campaigns-per-owner", "8", "campaigns that one owner may have running");
@@ -135,6 +141,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
         Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
-        EvaluationMinutes, ImportCache,
+        EvaluationMinutes, ImportCache, CertificateFile,
     ];
 }

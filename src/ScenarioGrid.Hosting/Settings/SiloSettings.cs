@@ -2,7 +2,9 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
 using ScenarioGrid.Client.Redis;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Grains.Hosting;
@@ -34,10 +36,11 @@ internal sealed record SiloSettings
 
     public required string ServiceId { get; init; }
 
-    /// <summary>
-    /// The address of the silo and gateway ports. It is never the wildcard address, because these ports have no
-    /// authentication.
-    /// </summary>
+    /// <summary>The certificate that every peer must present on the silo and gateway ports, or null.</summary>
+    public X509Certificate2? Certificate { get; init; }
+
+    /// <summary>The address of the silo and gateway ports. It is never the wildcard address, because these ports give
+    /// control of the cluster.</summary>
     public required IPAddress Address { get; init; }
 
     /// <summary>Port for other silos, never 0.</summary>
@@ -57,8 +60,8 @@ internal sealed record SiloSettings
     /// </summary>
     public TimeSpan TimeSliceTimeout { get; init; }
 
-    /// <summary>The time for which the results of an ended campaign are kept. Zero means no limit.</summary>
-    public TimeSpan Retention { get; init; }
+    /// <summary>The time for which ended campaigns are kept, zero for ever, or null if none is set.</summary>
+    public TimeSpan? Retention { get; init; }
 
     /// <summary>
     /// The quotas that a submission must stay within to be accepted, and the share of cells for replica verification.
@@ -97,6 +100,7 @@ internal sealed record SiloSettings
             RedisUnsafe = ParseBoolean(source, Setting.RedisUnsafe),
             ClusterId = ParseName(source, Setting.ClusterId),
             ServiceId = ParseName(source, Setting.ServiceId),
+            Certificate = LoadCertificate(source),
             Address = address,
             SiloPort = ParsePort(source, Setting.SiloPort, address),
             GatewayPort = ParsePort(source, Setting.GatewayPort, address),
@@ -104,7 +108,7 @@ internal sealed record SiloSettings
             Workers = source.GetText(Setting.Workers) is null
                 ? Environment.ProcessorCount : ParseInteger(source, Setting.Workers, 1, 1024),
             TimeSliceTimeout = TimeSpan.FromSeconds(ParseInteger(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400)),
-            Retention = ParseRetention(source),
+            Retention = source.GetText(Setting.RetentionDays) is null ? null : ParseRetention(source),
             Limits = new AdmissionLimits(
                 ParseInteger(source, Setting.CampaignsPerOwner, 1, 1_000_000),
                 ParseInteger(source, Setting.CellsWaiting, 1, int.MaxValue),
@@ -199,6 +203,18 @@ internal sealed record SiloSettings
 
         return SecretFile.Read(file) is null
             ? throw source.CreateError(Setting.RedisPasswordFile, $"{file} is empty") : file;
+    }
+
+    private static X509Certificate2? LoadCertificate(SettingSource source)
+    {
+        try
+        {
+            return source.GetText(Setting.CertificateFile) is { } file ? ClusterCertificate.Load(file) : null;
+        }
+        catch (ClusterConnectionException e)
+        {
+            throw source.CreateError(Setting.CertificateFile, e.Message);
+        }
     }
 
     private static IPAddress ParseAddress(SettingSource source)

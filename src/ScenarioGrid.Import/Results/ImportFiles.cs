@@ -21,6 +21,9 @@ public static class ImportFiles
     /// <summary>The block, the origin of each value, the checks and the hashes of the imported files.</summary>
     public const string Provenance = "provenance.json";
 
+    /// <summary>The JSON Schema of campaigns, for editors.</summary>
+    public const string Schema = "scenariogrid.schema.json";
+
     private const int MaxProvenanceBytes = 16 << 20;
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
@@ -115,10 +118,21 @@ public static class ImportFiles
             .ToDictionary(factor => factor.Name, factor => factor.Value);
 
     /// <summary>Replaces the files of an earlier import. The campaign and all other files are kept.</summary>
+    /// <exception cref="ImportException">A file of the user has the name of a new table.</exception>
     /// <exception cref="IOException">A file cannot be written.</exception>
     public static void Update(IReadOnlyDictionary<string, string> files, string folder)
     {
         ArgumentNullException.ThrowIfNull(files);
+        var imported = ReadProvenance(Path.Combine(folder, Provenance))?.Sha256 ?? [];
+        foreach (var name in files.Keys.Except([Campaign, Provenance, Schema, .. imported.Keys]))
+        {
+            var file = Path.Combine(folder, name);
+            if (File.Exists(file) && ReadForUpdate(file) != files[name])
+            {
+                throw new ImportException(ImportFailure.InvalidInput,
+                    $"--update: {file} is not from the earlier import and would be replaced; rename it");
+            }
+        }
 
         // Without the instances no campaign runs, so an interrupted update cannot mix the data of two blocks.
         File.Delete(Path.Combine(folder, Instances));

@@ -102,7 +102,7 @@ public sealed record RunListItem(
     /// <summary>Returns the manifest, and whether a process holds the lock of a run that has not completed.</summary>
     private static (RunManifest Manifest, bool IsLocked) ReadManifestAndLock(string path)
     {
-        var file = Path.Combine(path, "manifest.json");
+        var file = Path.Combine(path, RunLayout.Manifest);
         var manifest = RunManifest.Read(file);
         if (manifest.State == "completed")
         {

@@ -56,12 +56,12 @@ internal static class ClusterPageRoutes
     {
         if (silo is not null)
         {
-            yield return new LinkView("API description (OpenAPI)", OpenApi.Path);
+            yield return new LinkView("API description (OpenAPI)", $".{OpenApi.Path}");
         }
 
         if (silo is { HasDashboard: true })
         {
-            yield return new LinkView("Orleans dashboard", $"{HttpSettings.DashboardPath}/");
+            yield return new LinkView("Orleans dashboard", $".{HttpSettings.DashboardPath}/");
         }
     }
 }

@@ -18,7 +18,7 @@ internal static class CompareRoutes
             // differences are measured.
             if (run is [var newer, var older])
             {
-                return Results.Redirect(PageUrls.ForComparison(older, newer));
+                return PageResults.Redirect(PageUrls.ForComparison(older, newer));
             }
 
             return a is null || b is null

@@ -63,7 +63,7 @@ internal static class EditorRoutes
     {
         await (http.RequestServices.GetService<AuditLog>()
             ?.LogSubmissionAsync(http, Encoding.UTF8.GetBytes(text), submission) ?? submission);
-        return Results.Redirect(PageUrls.ForRun((await submission).Campaign));
+        return PageResults.Redirect(PageUrls.ForRun((await submission).Campaign));
     }
 
     private static void MapFiles(IEndpointRouteBuilder app, EditorFiles files)

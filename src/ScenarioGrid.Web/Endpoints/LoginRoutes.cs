@@ -3,6 +3,9 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
+using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
@@ -22,15 +25,39 @@ internal static class LoginRoutes
     {
         var app = routes.MapGroup("").AllowAnonymous().WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription()
             .AddEndpointFilter(PageRoutes.HandleErrorsAsync);
-        app.MapGet(Path, (HttpContext http) => http.Page<LoginPage, LoginView>(
-            new LoginView("", http.Request.Cookies.ContainsKey(Cookie))));
+        app.MapGet(Path, (HttpContext http) => http.Page<LoginPage, LoginView>(new LoginView("")));
         app.MapPost(Path, LogInAsync);
         app.MapPost("/logout", (HttpContext http) =>
         {
-            http.Response.Cookies.Delete(Cookie);
-            return Results.Redirect(Path);
+            SessionCookie.End(http, Cookie);
+            return PageResults.Redirect(PageUrls.Login);
         });
+        routes.MapPost("/api/v1/login-secrets", (HttpContext http, LoginSecrets secrets) =>
+                new LoginSecretDocument(secrets.Create(http.GetTokenId()!)))
+            .RequireAuthorization(Callers.Viewer).WithTags("login").ProducesErrors().WithName("createLoginSecret")
+            .WithSummary("Returns a secret that logs in one browser within a day, as ?secret= of a page of this silo.");
     }
+
+    /// <summary>Adds the middleware that exchanges the one-time secret of a link for a session.</summary>
+    public static void UseLoginSecrets(this WebApplication app) => app.Use(async (http, next) =>
+    {
+        if (!HttpMethods.IsGet(http.Request.Method)
+            || http.Request.Query[SessionCookie.SecretParameter] is not [{ } secret])
+        {
+            await next(http);
+            return;
+        }
+
+        var services = http.RequestServices;
+        if (services.GetRequiredService<LoginSecrets>().Redeem(secret) is { } tokenId
+            && services.GetRequiredService<AcceptedTokens>().Tokens?.FindById(tokenId) is { } token)
+        {
+            var session = await services.GetRequiredService<LoginSessions>().CreateAsync(token);
+            SessionCookie.Start(http, Cookie, session, LoginSessions.Lifetime);
+        }
+
+        SessionCookie.RedirectWithoutSecret(http);
+    });
 
     private static async Task<IResult> LogInAsync(
         HttpContext http, AcceptedTokens access, LoginSessions sessions, FailureLimit failures, AuditLog audit)
@@ -49,21 +76,8 @@ internal static class LoginRoutes
             return http.Page<LoginPage, LoginView>(new LoginView("The token is unknown or has expired."));
         }
 
-        http.Response.Cookies.Append(Cookie, await sessions.CreateAsync(entry), new CookieOptions
-        {
-            HttpOnly = true,
-            SameSite = SameSiteMode.Lax,
-            Secure = BrowserUsesHttps(http.Request),
-            MaxAge = LoginSessions.Lifetime,
-            IsEssential = true,
-        });
-        return Results.Redirect(http.Request.Query["next"] is [['/', ..] next]
-            && RedirectHttpResult.IsLocalUrl(next) && Ascii.IsValid(next) ? next : "/");
+        SessionCookie.Start(http, Cookie, await sessions.CreateAsync(entry), LoginSessions.Lifetime);
+        return Results.LocalRedirect(http.Request.Query["next"] is [['/', ..] next]
+            && RedirectHttpResult.IsLocalUrl(next) && Ascii.IsValid(next) ? $"~{next}" : "~/");
     }
-
-    /// <summary>Returns whether the login form was sent over HTTPS.</summary>
-    /// <remarks>The form's origin reveals this even behind a proxy that is not listed as trusted. A client that lies
-    /// about its origin only restricts its own cookie.</remarks>
-    private static bool BrowserUsesHttps(HttpRequest request) =>
-        request.IsHttps || request.Headers.Origin.ToString().StartsWith("https://", StringComparison.OrdinalIgnoreCase);
 }

@@ -12,12 +12,15 @@ internal static class PageResults
     /// <summary>The content security policy of the pages. It allows a frame for the report.</summary>
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; frame-src 'self'; img-src data:; "
-        + "frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
+        + "frame-ancestors 'none'; base-uri 'self'; form-action 'self'";
 
     /// <summary>Returns a response that contains a page in the shared layout.</summary>
     public static IResult Page<TPage, TView>(this HttpContext http, TView view)
         where TPage : ViewComponent<TView>
         where TView : IPageView => http.Html(http.RenderPage<TPage, TView>(view));
+
+    /// <summary>Returns a redirection to one of the <see cref="PageUrls"/>, within the browser's session.</summary>
+    public static IResult Redirect(string url) => Results.LocalRedirect($"~/{url}");
 
     /// <summary>Returns a response that contains an error page.</summary>
     public static IResult Error(this HttpContext http, ErrorView view) => http.Page<ErrorPage, ErrorView>(view);
@@ -28,7 +31,12 @@ internal static class PageResults
         where TView : IPageView
     {
         var body = ComponentRenderer.CreateFragment<TPage, TView>(view);
-        return ComponentRenderer.Render<PageLayout, LayoutView>(new LayoutView(view.Frame, CanSeeCluster(http), body));
+        return ComponentRenderer.Render<PageLayout, LayoutView>(new LayoutView(view.Frame, CanSeeCluster(http), body)
+        {
+            BaseUrl = http.Request.PathBase + "/",
+            HasAccess = http.GetTokenId() is not null,
+            User = http.GetTokenId() is null or Callers.LocalId ? null : http.Caller().Name,
+        });
     }
 
     /// <summary>Returns a response that contains rendered HTML, and sets the security headers for it.</summary>

@@ -62,7 +62,7 @@ internal static class PageRoutes
             var cancellation = cache.Source.CancelAsync(id, http.Caller());
             var audit = http.RequestServices.GetService<AuditLog>();
             await (audit?.LogChangeAsync(http, "cancel", id, cancellation) ?? cancellation);
-            return Results.Redirect(PageUrls.ForRun(id));
+            return PageResults.Redirect(PageUrls.ForRun(id));
         });
         app.MapRun(cache, "/report", async (http, run, _) =>
         {
@@ -127,7 +127,7 @@ internal static class PageRoutes
 
     /// <summary>Returns the cache key of a page, which consists of the caller and the URL.</summary>
     private static string GetPageKey(HttpContext http) =>
-        $"{http.Caller()} {http.Request.Path}{http.Request.QueryString}";
+        $"{http.Caller()} {http.Request.PathBase}{http.Request.Path}{http.Request.QueryString}";
 
     private static async Task<IResult> ShowRunAsync(RunCache cache, HttpContext http, RunSnapshot run, long revision)
     {
@@ -177,7 +177,7 @@ internal static class PageRoutes
         http.Reject($"there is no run '{id}' with this page", StatusCodes.Status404NotFound);
 
     /// <summary>Returns an error page for browser navigation, and plain text for scripts and frames.</summary>
-    private static IResult Reject(this HttpContext http, string problem, int status)
+    internal static IResult Reject(this HttpContext http, string problem, int status)
     {
         var headers = http.Request.Headers;
         http.Response.StatusCode = status;

@@ -51,7 +51,7 @@ public static class HttpApi
         services.AddSingleton(new StreamLimit(limits.MaxStreams));
         services.AddSingleton(s => new FailureLimit(limits.FailuresPerMinute, s.GetRequiredService<TimeProvider>()));
         services.AddSingleton(CreateAccess);
-        services.AddSingleton<LoginSessions>();
+        services.AddSingleton<LoginSessions>().AddSingleton<LoginSecrets>();
         services.AddRouting().Configure<RouteHandlerOptions>(o => o.ThrowOnBadRequest = true);
         services.ConfigureHttpJsonOptions(o => ApiDocuments.Configure(o.SerializerOptions));
         services.AddAuthentication(TokenAuthentication.SchemeName)
@@ -82,6 +82,8 @@ public static class HttpApi
         app.UseSecurityHeaders();
         app.Use(HandleErrors(app.Services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(HttpApi))));
         app.UseHostCheck(app.Services.GetRequiredService<HttpSettings>());
+        app.UseSessionPaths();
+        app.UseLoginSecrets();
         app.UseRouting();
         app.UseAuthentication();
         app.UseRateLimiter();

@@ -2,8 +2,9 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Text;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Extensions;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Web.Endpoints;
+using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Web.Hosting;
@@ -19,8 +20,9 @@ namespace ScenarioGrid.Web.Hosting;
 public sealed class PageAccess(Action<string> secretReplaced)
 {
     /// <summary>The name of the query parameter that carries the secret.</summary>
-    public const string Parameter = "secret";
+    public const string Parameter = SessionCookie.SecretParameter;
 
+    private const string Cookie = "scenariogrid-ui";
     private const int SecretBytes = 32;
 
     private readonly string _session = CreateSecret();
@@ -32,15 +34,11 @@ public sealed class PageAccess(Action<string> secretReplaced)
     /// <summary>Passes on a request that has the session cookie, redeems a secret, and rejects all others.</summary>
     public Task InvokeAsync(HttpContext http, RequestDelegate next)
     {
-        // Browsers do not separate cookies by port, and several servers may run at once.
-        var cookie = FormattableString.Invariant($"scenariogrid-ui-{http.Connection.LocalPort}");
-        var hasSession = AreEqual(http.Request.Cookies[cookie], _session);
-        string? secret = http.Request.Query[Parameter];
-        if (secret is not null && (TryRedeem(secret) || hasSession))
+        var hasSession = AreEqual(http.Request.Cookies[Cookie], _session);
+        if (http.Request.Query[Parameter] is [{ } secret] && (TryRedeem(secret) || hasSession))
         {
-            http.Response.Cookies.Append(
-                cookie, _session, new CookieOptions { HttpOnly = true, SameSite = SameSiteMode.Lax });
-            http.Response.Redirect(GetUrlWithoutSecret(http.Request));
+            SessionCookie.Start(http, Cookie, _session, lifetime: null);
+            SessionCookie.RedirectWithoutSecret(http);
             return Task.CompletedTask;
         }
 
@@ -50,22 +48,18 @@ public sealed class PageAccess(Action<string> secretReplaced)
             return next(http);
         }
 
-        http.Response.StatusCode = StatusCodes.Status403Forbidden;
-        http.Response.ContentType = "text/plain; charset=utf-8";
-        return http.Response.WriteAsync(
-            "Open the URL that 'scenariogrid ui' printed last in its terminal. Each URL works once.\n");
+        // The page that rejects a browser needs its script and its style sheet.
+        return PageFiles.All.ContainsKey(http.Request.Path.Value?.TrimStart('/') ?? "")
+            ? next(http)
+            : http.Reject(
+                "Open the URL that 'scenariogrid ui' printed last in its terminal. Each URL works once.",
+                StatusCodes.Status403Forbidden).ExecuteAsync(http);
     }
 
     private static string CreateSecret() => Base64Url.EncodeToString(RandomNumberGenerator.GetBytes(SecretBytes));
 
     private static bool AreEqual(string? given, string expected) => given is not null
         && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(given), Encoding.UTF8.GetBytes(expected));
-
-    private static string GetUrlWithoutSecret(HttpRequest request)
-    {
-        var query = QueryString.Create(request.Query.Where(parameter => parameter.Key != Parameter));
-        return UriHelper.BuildAbsolute(request.Scheme, request.Host, request.PathBase, request.Path, query);
-    }
 
     private bool TryRedeem(string given)
     {

@@ -43,6 +43,7 @@ public static class PageServer
         var app = builder.Build();
         app.UseSecurityHeaders();
         app.UseHostCheck(new HttpSettings(IPAddress.Loopback, port, null));
+        app.UseSessionPaths();
         app.Use(access.InvokeAsync);
         app.UseRouting();
         app.UseParameterCheck();

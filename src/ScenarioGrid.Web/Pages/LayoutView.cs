@@ -9,12 +9,21 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Body">The content of the page.</param>
 public sealed record LayoutView(PageFrame Frame, bool ShowsCluster, RenderFragment Body)
 {
+    /// <summary>The URL to which all links are relative.</summary>
+    public required string BaseUrl { get; init; }
+
+    /// <summary>Whether the request was authenticated.</summary>
+    public required bool HasAccess { get; init; }
+
+    /// <summary>The name of the token with which the browser has logged in, or null.</summary>
+    public string? User { get; init; }
+
     public IEnumerable<string> ScriptUrls =>
-        (Frame.Revision is null ? Frame.Scripts : Frame.Scripts.Append("page.js"))
+        (Frame.Revision is null ? Frame.Scripts : Frame.Scripts.Append("page.js")).Prepend("session.js")
             .Select(name => PageFiles.All[name].Url);
 
     /// <summary>The URL of the stream of change events, or null if the page needs none.</summary>
-    public string? EventsUrl => Frame.Revision is { } revision ? $"/events?after={revision}" : null;
+    public string? EventsUrl => Frame.Revision is { } revision ? $"events?after={revision}" : null;
 
     public IEnumerable<LinkView> Menu
     {

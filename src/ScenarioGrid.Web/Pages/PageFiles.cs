@@ -10,7 +10,8 @@ internal static class PageFiles
     private static readonly string[] StyleSheets =
         ["codemirror.css", "page.css", "what-if.css", "path.css", "monitors.css"];
 
-    private static readonly string[] Scripts = ["page.js", "system.js", "codemirror.js", "editor.js", "what-if.js"];
+    private static readonly string[] Scripts =
+        ["session.js", "page.js", "system.js", "codemirror.js", "editor.js", "what-if.js"];
 
     /// <summary>All files by name.</summary>
     public static IReadOnlyDictionary<string, PageFile> All { get; } = Load().ToDictionary(file => file.Name);
@@ -38,5 +39,5 @@ internal sealed record PageFile(string Name, string MediaType, string Text)
     /// The URL of the file. It contains a hash of the content, so browsers may cache it indefinitely.
     /// </summary>
     public string Url { get; } =
-        $"/{Name}?{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text)).AsSpan(0, 6))}";
+        $"{Name}?{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text)).AsSpan(0, 6))}";
 }

@@ -1,19 +1,20 @@
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>The URLs of the pages.</summary>
+/// <summary>The URLs of the pages, relative to the base URL of a session. Most are also route patterns.</summary>
 internal static class PageUrls
 {
-    public const string Home = "/";
-    public const string WhatIf = "/what-if";
-    public const string Cluster = "/cluster";
-    public const string Compare = "/compare";
-    public const string Monitors = "/monitors";
-    public const string Instances = "/instances";
+    public const string Home = "./";
+    public const string Login = "login";
+    public const string WhatIf = "what-if";
+    public const string Cluster = "cluster";
+    public const string Compare = "compare";
+    public const string Monitors = "monitors";
+    public const string Instances = "instances";
 
     /// <summary>The replay of a path, relative to a run.</summary>
     public const string Replay = "/replay";
 
-    public static string ForRun(string id) => $"/runs/{Uri.EscapeDataString(id)}";
+    public static string ForRun(string id) => $"runs/{Uri.EscapeDataString(id)}";
 
     public static string ForWhatIf(string source) => $"{WhatIf}?source={Uri.EscapeDataString(source)}";
 

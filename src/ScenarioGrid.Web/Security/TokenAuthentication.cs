@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Encodings.Web;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using ScenarioGrid.Client.Contracts;
@@ -70,7 +69,7 @@ public sealed class TokenAuthentication(
                 audit.LogDenial(Context, "unknown or expired token");
             }
 
-            Response.Redirect(GetLoginUrl(Request));
+            Response.Redirect(Request.PathBase.Value + GetLoginUrl(Request));
             return;
         }
 
@@ -96,7 +95,7 @@ public sealed class TokenAuthentication(
 
     /// <summary>Returns the URL of the login page, which redirects back to the requested page afterwards.</summary>
     private static string GetLoginUrl(HttpRequest request) =>
-        HttpMethods.IsGet(request.Method) && request.GetEncodedPathAndQuery() is not "/" and var next
+        HttpMethods.IsGet(request.Method) && request.Path + request.QueryString is not "/" and var next
             ? LoginSessions.LoginPath + QueryString.Create("next", next)
             : LoginSessions.LoginPath;
 

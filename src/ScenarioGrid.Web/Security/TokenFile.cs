@@ -60,6 +60,15 @@ public sealed class TokenFile
         return (token, $"{name} {RoleName(role)} {Convert.ToHexStringLower(ComputeHash(token))} {until}");
     }
 
+    /// <summary>Writes a tokens file that accepts only a new token of the local user, and returns that token.</summary>
+    public static string CreateForLocalUser(string file)
+    {
+        var expiry = TimeProvider.System.GetUtcNow().AddYears(100);
+        var (token, line) = CreateToken(Caller.Local.Name, Caller.Local.Role, expiry);
+        SecretFile.Write(file, line);
+        return token;
+    }
+
     /// <summary>Checks a tokens file. Returns a description of the first problem, or null.</summary>
     public static string? Validate(string file)
     {

@@ -128,7 +128,7 @@
   };
 
   const hint = async editor => {
-    completions ??= await (await fetch('/what-if/completions.json')).json();
+    completions ??= await (await fetch('what-if/completions.json')).json();
     const at = editor.getCursor();
     const { typed, found } = findCompletions(editor, at);
     const query = typed.toLowerCase();
@@ -199,7 +199,7 @@
   // Sends a change to an uploaded file, and returns the error message, if any.
   const changeFile = async (method, name, body) => {
     try {
-      const response = await fetch('/what-if/files/' + encodeURIComponent(name), { method, body });
+      const response = await fetch('what-if/files/' + encodeURIComponent(name), { method, body });
       return response.ok ? '' : await response.text();
     } catch {
       return `${name} could not be sent to the server.`;
@@ -241,7 +241,7 @@
   const writeCampaign = async () => {
     const error = files.querySelector('p');
     try {
-      const response = await fetch('/what-if/starter', { method: 'POST' });
+      const response = await fetch('what-if/starter', { method: 'POST' });
       const text = await response.text();
       error.textContent = response.ok ? '' : text;
       if (response.ok) editor.setValue(text);
@@ -263,7 +263,7 @@
   const check = async () => {
     const request = ++latestRequest;
     clearTimeout(estimateTimer);
-    const response = await fetch('/what-if/check', { method: 'POST', body: editor.getValue() });
+    const response = await fetch('what-if/check', { method: 'POST', body: editor.getValue() });
     const found = response.ok ? await response.json() : { problems: [{ line: 1, column: 1, text: await response.text() }] };
     if (request !== latestRequest) return;
     if (found.files) showFiles(found.files);
@@ -277,7 +277,7 @@
     facts.textContent = found.facts || (count === 1 ? 'The campaign has one error.'
       : `The campaign has ${count} errors.`);
     if (found.facts) estimateTimer = setTimeout(async () => {
-      const response = await fetch('/what-if/time', { method: 'POST', body: editor.getValue() });
+      const response = await fetch('what-if/time', { method: 'POST', body: editor.getValue() });
       if (response.ok && request === latestRequest) facts.textContent = `${found.facts} ${await response.text()}`;
     }, 1200);
     document.documentElement.dataset.checked = String(request);
@@ -293,7 +293,7 @@
 
   share.hidden = false;
   share.addEventListener('click', async () => {
-    history.replaceState(null, '', '/what-if?tab=yaml#' + await pack(editor.getValue()));
+    history.replaceState(null, '', 'what-if?tab=yaml#' + await pack(editor.getValue()));
     await navigator.clipboard?.writeText(location.href).catch(() => {});
     share.textContent = 'The URL of this page now contains the text';
   });

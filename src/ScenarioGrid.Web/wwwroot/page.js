@@ -56,7 +56,7 @@
     if (updated.querySelector('iframe')) updateReport(document.querySelector('iframe'), updated.querySelector('iframe'));
   };
 
-  const scripts = page => [...page.scripts].map(s => s.getAttribute('src')).filter(s => s && !s.startsWith('/page.js')).join();
+  const scripts = page => [...page.scripts].map(s => s.getAttribute('src')).filter(s => s && !s.startsWith('page.js')).join();
 
   // Returns false if the server did not respond with a page.
   const fetchUpdate = async () => {

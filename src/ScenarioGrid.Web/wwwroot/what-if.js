@@ -81,7 +81,7 @@
   };
 
   const readAnswer = async (body, signal) => {
-    const response = await fetch('/what-if/live', { method: 'POST', body, signal });
+    const response = await fetch('what-if/live', { method: 'POST', body, signal });
     if (response.redirected) throw new Error('the session has ended; reload the page');
     if (!response.ok) throw new Error(readProblem(await response.text()));
     for await (const [name, data] of readEvents(response)) {

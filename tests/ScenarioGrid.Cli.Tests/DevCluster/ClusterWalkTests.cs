@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
@@ -21,7 +22,7 @@ public class ClusterWalkTests
         {
             var up = await Run(folder, "cluster", "up", "--silos", "2", "--dir", state);
             Assert.Equal(3, up.Expect(ExitCode.Ok).OutLines.Length);
-            var address = ClusterState.Read(state)!.Address!.Text;
+            var address = $"local:{state}";
             string[] remote = ["--cluster", address, "--runs", folder["there"]];
             (await Run(folder, ["submit", SmallRun.File, "--no-wait", .. remote, .. Work])).Expect(ExitCode.Ok);
 
@@ -43,7 +44,7 @@ public class ClusterWalkTests
             using var json = JsonDocument.Parse(status.Out);
             Assert.Equal(2, json.RootElement.GetProperty("silos").EnumerateArray()
                 .Count(s => s.GetProperty("state").GetString() == "working"));
-            var list = await Run(folder, "list", "--cluster", ClusterState.Read(state)!.Address!.Text);
+            var list = await Run(folder, "list", "--cluster", address);
             Assert.Contains("small-01", list.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
         }
         finally
@@ -68,6 +69,7 @@ public class ClusterWalkTests
         var variables = new Dictionary<string, string>
         {
             ["SCENARIOGRID_REDIS_PASSWORD_FILE"] = Path.Combine(state, "store.password"),
+            ["SCENARIOGRID_CERTIFICATE_FILE"] = Path.Combine(state, "cluster.pfx"),
         };
         using var child = CliProcess.StartWith(variables,
             [.. args, "--cluster", FormattableString.Invariant($"redis://127.0.0.1:{store.Port}/laptop")]);

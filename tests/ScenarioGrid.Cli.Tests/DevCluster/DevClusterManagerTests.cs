@@ -1,5 +1,6 @@
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
@@ -25,7 +26,7 @@ public class DevClusterManagerTests(SmallRun run)
             Store = new LocalStore(mine, 1, "redis-server"),
             Silos = [new LocalSilo(1, mine, 2, 3, new Uri("http://127.0.0.1:4"), "log")],
         }.Save(folder.Path);
-        Assert.Null(ClusterState.Read(folder.Path)!.Address);
+        Assert.Empty(ClusterState.Read(folder.Path)!.Urls);
         (await ConsoleRun.RunAsync("cluster", "status", "--dir", folder.Path)).Expect(ExitCode.Unreachable);
 
         var down = (await ConsoleRun.RunAsync("cluster", "down", "--dir", folder.Path)).Expect(ExitCode.Ok);
@@ -38,6 +39,7 @@ public class DevClusterManagerTests(SmallRun run)
     {
         using var folder = new TempFolder();
         Directory.CreateDirectory(folder["redis-server"]);
+        await File.WriteAllTextAsync(folder["lock"], "");
         var variables = new Dictionary<string, string> { ["PATH"] = Path.GetDirectoryName(Programs.DotnetHost)! };
 
         using var child = CliProcess.StartWith(variables, "cluster", "up", "--dir", folder.Path);
@@ -45,6 +47,18 @@ public class DevClusterManagerTests(SmallRun run)
         var ended = (await child.WaitForExitAsync()).Expect(ExitCode.Usage);
         Assert.Contains("needs redis-server", ended.Error, StringComparison.Ordinal);
         Assert.Null(ClusterState.Read(folder.Path));
+    }
+
+    [Fact]
+    public async Task Up_does_not_take_over_a_folder_with_other_files()
+    {
+        using var folder = new TempFolder();
+        var configuration = folder.WriteRows("redis.conf", "mine");
+
+        (await ConsoleRun.RunAsync("cluster", "up", "--dir", folder.Path)).Expect(ExitCode.Usage);
+
+        Assert.Equal([configuration], Directory.GetFileSystemEntries(folder.Path));
+        Assert.Equal("mine", await File.ReadAllTextAsync(configuration));
     }
 
     [Fact]

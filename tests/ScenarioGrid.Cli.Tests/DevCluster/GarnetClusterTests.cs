@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
@@ -71,7 +72,8 @@ public sealed class GarnetClusterTests : IDisposable
 
     private Task UpAsync(int silos) => RunAsync("cluster", "up", "--silos", $"{silos}", "--dir", _folder["state"]);
 
-    private Task RunOnClusterAsync(params string[] args) => RunAsync([.. args, "--cluster", State.Address!.Text]);
+    private Task RunOnClusterAsync(params string[] args) =>
+        RunAsync([.. args, "--cluster", $"local:{_folder["state"]}"]);
 
     /// <summary>Runs a command with a PATH that has only .NET, and expects it to succeed.</summary>
     private async Task RunAsync(params string[] args)

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Client.Local;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 

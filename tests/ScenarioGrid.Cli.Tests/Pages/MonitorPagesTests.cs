@@ -65,8 +65,8 @@ public sealed partial class MonitorPagesTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("run-01", "/runs/run-01")]
-    [InlineData("run-02", "/runs/run-02%40local")]
+    [InlineData("run-01", "runs/run-01")]
+    [InlineData("run-02", "runs/run-02%40local")]
     [InlineData("removed", null)]
     public void A_run_is_linked_if_the_user_can_open_it(string run, string? expected)
     {

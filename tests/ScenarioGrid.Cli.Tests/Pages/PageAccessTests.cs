@@ -7,7 +7,7 @@ using ScenarioGrid.Web.Endpoints;
 namespace ScenarioGrid.Cli.Tests.Pages;
 
 /// <summary>Other users of the machine cannot use the pages of <c>scenariogrid ui</c>.</summary>
-public sealed class PageAccessTests : IAsyncLifetime
+public sealed partial class PageAccessTests : IAsyncLifetime
 {
     private readonly FakeCampaignService _service = new();
     private PageSite _site = null!;
@@ -58,9 +58,25 @@ public sealed class PageAccessTests : IAsyncLifetime
         var admitted = await first.GetAsync(url);
 
         Assert.Equal(HttpStatusCode.OK, admitted.StatusCode);
-        Assert.Equal("/cluster?text=oracle", admitted.RequestMessage!.RequestUri!.PathAndQuery);
+        var page = admitted.RequestMessage!.RequestUri!;
+        Assert.Matches(@"^/s/\w{32}/cluster\?text=oracle$", page.PathAndQuery);
         Assert.Equal(HttpStatusCode.Forbidden, (await second.GetAsync(url)).StatusCode);
-        Assert.Equal(HttpStatusCode.OK, (await first.GetAsync(url)).StatusCode);
+        Assert.Equal(HttpStatusCode.Forbidden, (await second.GetAsync(page)).StatusCode);
+        Assert.Equal(HttpStatusCode.OK, (await first.GetAsync(page)).StatusCode);
         Assert.Equal(HttpStatusCode.OK, (await second.GetAsync(_site.GetLoginUrl(""))).StatusCode);
+    }
+
+    [Fact]
+    public async Task A_server_on_another_port_does_not_receive_the_session()
+    {
+        var jar = new CookieContainer();
+        using var browser = new HttpClient(new HttpClientHandler { CookieContainer = jar });
+
+        var page = (await browser.GetAsync(_site.GetLoginUrl(""))).RequestMessage!.RequestUri!;
+
+        Assert.Single(jar.GetCookies(page));
+        Assert.All(
+            ["/", "/s/", "/what-if", $"/s/{new string('0', 32)}/"],
+            (string path) => Assert.Empty(jar.GetCookies(new Uri($"http://127.0.0.1:1{path}"))));
     }
 }

@@ -27,8 +27,8 @@ internal sealed partial class PageSite : IAsyncDisposable
 
     public PageAccess Access { get; } = new(_ => { });
 
-    /// <summary>A client that has logged in.</summary>
-    public HttpClient Client { get; } = new();
+    /// <summary>A client that has logged in. It sends its cookie with every path, as the Python client does.</summary>
+    public HttpClient Client { get; } = new(new HttpClientHandler { UseCookies = false });
 
     /// <summary>Starts the server and logs in.</summary>
     /// <param name="source">The runs to show; by default a temporary folder. The site disposes it.</param>
@@ -40,7 +40,9 @@ internal sealed partial class PageSite : IAsyncDisposable
         var site = new PageSite(source, dataFolder, addServices);
         await site._app.StartAsync();
         site.Client.BaseAddress = new Uri(HttpApi.GetUrl(site._app)!);
-        (await site.Client.GetAsync(site.GetLoginUrl("page.css"))).EnsureSuccessStatusCode();
+        using var browser = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false });
+        using var login = await browser.GetAsync(site.GetLoginUrl(""));
+        site.Client.DefaultRequestHeaders.Add("Cookie", login.Headers.GetValues("Set-Cookie").Single().Split(';')[0]);
         return site;
     }
 

@@ -23,7 +23,7 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
     {
         Assert.Contains(
             "scenariogrid cluster up", await _site.Client.GetStringAsync("/cluster"), StringComparison.Ordinal);
-        Assert.DoesNotContain("href=\"/cluster\"", await _site.Client.GetStringAsync("/"), StringComparison.Ordinal);
+        Assert.DoesNotContain("href=\"cluster\"", await _site.Client.GetStringAsync("/"), StringComparison.Ordinal);
     }
 
     [Fact]

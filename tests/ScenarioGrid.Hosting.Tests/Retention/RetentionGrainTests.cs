@@ -2,14 +2,18 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Hosting.Retention;
 using ScenarioGrid.Hosting.Settings;
+using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Hosting.Tests.Retention;
 
-/// <summary>Tests that results are kept for the retention period and then deleted.</summary>
-public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFixture<SiloHostTests.TwoSilos>
+/// <summary>Tests which campaigns a cluster deletes, given the settings of its silos.</summary>
+[Trait("Length", "Long")]
+public sealed class RetentionGrainTests : IAsyncLifetime
 {
     private const string Text = """
         version: 1
@@ -25,67 +29,115 @@ public sealed class RetentionGrainTests(SiloHostTests.TwoSilos silos) : IClassFi
           price: maximise eth.price.mean
         """;
 
-    [SkippableFact]
-    public async Task A_campaign_is_deleted_only_after_the_retention_period()
-    {
-        var campaigns = silos.First.Services.GetRequiredService<ICampaignService>();
-        await campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: "old"), Caller.Local);
-        await campaigns.CancelAsync("old", "over", Caller.Local);
-        var retention = silos.Second.Services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
-        await retention.SetPeriod(TimeSpan.FromDays(1));
-        Assert.Equal(0, await retention.Sweep());
-        Assert.Equal("old", (await campaigns.GetStatusAsync("old", Caller.Local)).Campaign);
+    private readonly ShiftedTime _time = new();
+    private readonly ClusterPeriod _history = new();
+    private IHost _host = null!;
 
-        await retention.SetPeriod(TimeSpan.FromMilliseconds(1));
-        var ended = (await campaigns.GetStatusAsync("old", Caller.Local)).EndedMs;
-        var store = silos.First.Services.GetRequiredService<IJobStore>();
-        for (var poll = 0; poll < 100_000 && await store.GetTimeAsync() <= ended + 1; poll++)
+    private ICampaignService Campaigns => _host.Services.GetRequiredService<ICampaignService>();
+
+    private IGrainFactory Grains => _host.Services.GetRequiredService<IGrainFactory>();
+
+    private IRetentionGrain Retention => Grains.GetGrain<IRetentionGrain>(0);
+
+    public async Task InitializeAsync()
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new() { DisableDefaults = true });
+        builder.Services.AddSingleton<TimeProvider>(_time).AddSingleton<IJobStore>(new MemoryStore(_time));
+        EmbeddedGrid.AddSilo(builder, silo => silo.UseInMemoryReminderService().AddMemoryGrainStorageAsDefault()
+            .AddScenarioGrid(BuiltInComponents.Catalog, workers: 1));
+        _host = builder.Build();
+        await _host.StartAsync();
+        foreach (var id in (string[])["person", "monitor"])
         {
-            // Poll until the store's clock has passed the retention period.
+            var caller = Caller.Local with { IsMonitor = id == "monitor" };
+            await Campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: id), caller);
+            await Campaigns.CancelAsync(id, "over", caller);
+        }
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _host.StopAsync();
+        _host.Dispose();
+    }
+
+    [Theory]
+    [InlineData(new[] { "", "" }, 29, "monitor person")]
+    [InlineData(new[] { "", "" }, 400, "person")]
+    [InlineData(new[] { "0", "" }, 400, "monitor person")]
+    [InlineData(new[] { "", "1" }, 29, "monitor person")]
+    [InlineData(new[] { "1", "90" }, 89, "monitor person")]
+    [InlineData(new[] { "1", "90" }, 91, "")]
+    [InlineData(new[] { "7", "7" }, 8, "")]
+    public async Task A_campaign_is_deleted_only_if_every_silo_would_delete_it(string[] silos, int days, string kept)
+    {
+        foreach (var elapsed in new[] { 0, days - 0.5, days })
+        {
+            _time.Shift = TimeSpan.FromDays(elapsed);
+            foreach (var silo in silos)
+            {
+                await ReportAsync(silo == "" ? [] : ["--retention-days", silo]);
+            }
         }
 
-        Assert.Equal(1, await retention.Sweep());
-        var error = await Assert.ThrowsAsync<GridException>(() => campaigns.GetStatusAsync("old", Caller.Local));
-        Assert.Equal(GridErrorCode.UnknownCampaign, error.Code);
+        await Retention.Sweep();
+
+        Assert.Equal(kept, await ListAsync());
     }
 
-    [SkippableFact]
-    public async Task A_period_of_zero_disables_an_earlier_retention_period()
+    [Fact]
+    public async Task A_stored_period_deletes_nothing_before_the_silos_have_reported()
     {
-        var services = silos.First.Services;
-        var campaigns = services.GetRequiredService<ICampaignService>();
-        await campaigns.SubmitAsync(new CampaignSubmission(Text, 8, Id: "kept"), Caller.Local);
-        await campaigns.CancelAsync("kept", "over", Caller.Local);
-        var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
-        await retention.SetPeriod(TimeSpan.FromDays(30));
-        var reminders = services.GetRequiredService<IReminderTable>();
-        var reminder = Assert.Single((await reminders.ReadRows(retention.GetGrainId())).Reminders);
+        await ReportAsync("--retention-days", "1");
+        _time.Shift = TimeSpan.FromDays(2);
+        await ReportAsync("--retention-days", "1");
+        await Retention.Cast<Orleans.Core.Internal.IGrainManagementExtension>().DeactivateOnIdle();
 
-        // Setting the period again, as every starting silo does, must not postpone the reminder.
-        await retention.SetPeriod(TimeSpan.FromDays(31));
-        Assert.Equal(reminder.ETag, Assert.Single((await reminders.ReadRows(retention.GetGrainId())).Reminders).ETag);
+        await Retention.Sweep();
 
-        await retention.SetPeriod(TimeSpan.Zero);
-        Assert.Empty((await reminders.ReadRows(retention.GetGrainId())).Reminders);
-        await retention.Sweep();
-        Assert.Equal("kept", (await campaigns.GetStatusAsync("kept", Caller.Local)).Campaign);
-        await campaigns.RemoveAsync("kept", Caller.Local);
+        Assert.Contains("person", await ListAsync(), StringComparison.Ordinal);
     }
 
-    [SkippableFact]
-    public async Task A_silo_that_starts_with_a_period_of_zero_removes_the_reminder()
+    [Fact]
+    public async Task One_silo_cannot_shorten_the_history_of_monitors()
     {
-        var services = silos.First.Services;
-        var retention = services.GetRequiredService<IGrainFactory>().GetGrain<IRetentionGrain>(0);
-        await retention.SetPeriod(TimeSpan.FromDays(30));
+        await ReportAsync("--history-days", "900");
+        _time.Shift = TimeSpan.FromHours(1);
+        await ReportAsync();
+
+        Assert.Equal(900, _history.Value.TotalDays);
+    }
+
+    [Fact]
+    public async Task Unused_uploads_are_swept_although_campaigns_are_kept_for_ever()
+    {
+        var reminders = _host.Services.GetRequiredService<IReminderTable>();
+        await ReportAsync("--retention-days", "0");
+        var reminder = Assert.Single((await reminders.ReadRows(Retention.GetGrainId())).Reminders);
+
+        // A further report must not postpone the reminder.
+        await ReportAsync("--retention-days", "0");
+
+        Assert.Equal(reminder.ETag, Assert.Single((await reminders.ReadRows(Retention.GetGrainId())).Reminders).ETag);
+    }
+
+    private async Task ReportAsync(params string[] flags)
+    {
+        var settings = SiloSettings.From(SettingSource.Read(flags, _ => null, "none"));
         using var service = new RetentionService(
-            services.GetRequiredService<IGrainFactory>(),
-            services.GetRequiredService<SiloSettings>() with { Retention = TimeSpan.Zero },
-            services.GetRequiredService<IHostApplicationLifetime>(), TimeProvider.System,
+            Grains, settings, _history, _host.Services.GetRequiredService<IHostApplicationLifetime>(), _time,
             NullLogger<RetentionService>.Instance);
-        await service.StartAsync(CancellationToken.None);
-        await service.ExecuteTask!;
-        var reminders = services.GetRequiredService<IReminderTable>();
-        Assert.Empty((await reminders.ReadRows(retention.GetGrainId())).Reminders);
+        await service.ReportAsync();
+    }
+
+    private async Task<string> ListAsync() =>
+        string.Join(' ', (await Campaigns.ListAsync(Caller.Local)).Select(status => status.Campaign).Order());
+
+    /// <summary>A clock whose date can be moved. Its timers stay real, because the silo uses them too.</summary>
+    private sealed class ShiftedTime : TimeProvider
+    {
+        public TimeSpan Shift { get; set; }
+
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Shift;
     }
 }

@@ -54,6 +54,7 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_INSTANCES_PER_OWNER", "SCENARIOGRID_MONITORS_PER_OWNER",
                 "SCENARIOGRID_SNAPSHOT_MEGABYTES_PER_OWNER", "SCENARIOGRID_HISTORY_DAYS", "SCENARIOGRID_PUBLIC_URL",
                 "SCENARIOGRID_EVALUATION_MINUTES", "SCENARIOGRID_IMPORT_CACHE",
+                "SCENARIOGRID_CERTIFICATE_FILE",
             ],
             Setting.All.Select(s => s.Environment));
         Assert.Equal("redisPasswordFile", Setting.RedisPasswordFile.Key);

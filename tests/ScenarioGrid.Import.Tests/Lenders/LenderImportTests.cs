@@ -319,6 +319,21 @@ public sealed class LenderImportTests
     }
 
     [Fact]
+    public async Task An_update_does_not_replace_a_file_of_the_user_with_a_new_table()
+    {
+        using var folder = new TempFolder();
+        var files = ImportFiles.Format(await new FakeAave().ImportAsync());
+        ImportFiles.Write(files, folder.Path);
+        await File.WriteAllTextAsync(folder["further.csv"], "mine");
+        files.Add("further.csv", "imported");
+
+        Assert.Throws<ImportException>(() => ImportFiles.Update(files, folder.Path));
+
+        Assert.Equal("mine", await File.ReadAllTextAsync(folder["further.csv"]));
+        Assert.True(File.Exists(folder[ImportFiles.Instances]));
+    }
+
+    [Fact]
     public async Task The_starter_raises_the_price_of_a_volatile_debt()
     {
         var follows = new Dictionary<string, string> { ["USDC"] = "EUR", ["WETH"] = "USD" };

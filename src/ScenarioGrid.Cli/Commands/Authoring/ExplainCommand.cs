@@ -74,10 +74,13 @@ internal static class ExplainCommand
 
     private static void WritePages(ParseResult parsed, DirectoryInfo folder)
     {
+        var pages = MarkdownPages.RenderAll(parsed.GetDocumentedCatalog()).ToDictionary(
+            page => OutputFile.Reserve(Path.Combine(folder.FullName, page.Key), OutputKind.Reference, "--pages"),
+            page => page.Value);
         folder.Create();
-        foreach (var (file, text) in MarkdownPages.RenderAll(parsed.GetDocumentedCatalog()))
+        foreach (var (file, text) in pages)
         {
-            File.WriteAllText(Path.Combine(folder.FullName, file), text);
+            file.Write(text);
         }
     }
 }

@@ -10,7 +10,6 @@ using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html;
 using ScenarioGrid.Reporting.Tables;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -45,6 +44,8 @@ internal sealed class ExposureCommand
         DefaultValueFactory = _ => BookExposure.DefaultLargestAccounts,
     };
 
+    private OutputFile? _page;
+
     public static Command Create() => new ExposureCommand().CreateCommand();
 
     private Command CreateCommand()
@@ -74,6 +75,7 @@ internal sealed class ExposureCommand
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken stop)
     {
         CommonOptions.Require(parsed.GetValue(_html) is not ("" or "-"), "--html needs the name of a file");
+        _page = parsed.GetValue(_html) is { } html ? OutputFile.Reserve(html, OutputKind.Page, _html.Name) : null;
         if (_desk.IsGiven(parsed))
         {
             var desk = _desk.Compute(parsed, _input, parsed.GetValue(_shocks) ?? []);
@@ -192,10 +194,10 @@ internal sealed class ExposureCommand
 
     private void WritePage(ParseResult parsed, Func<string, ExposurePage> createForVersion)
     {
-        if (parsed.GetValue(_html) is { } path)
+        if (_page is not null)
         {
-            AtomicFile.WriteResult(path, createForVersion(EngineVersion.Compute(parsed.GetCatalog())).Write);
-            Terminal.WriteError($"charts: {path}");
+            _page.Write(createForVersion(EngineVersion.Compute(parsed.GetCatalog())).Write);
+            Terminal.WriteError($"charts: {_page.Name}");
         }
     }
 

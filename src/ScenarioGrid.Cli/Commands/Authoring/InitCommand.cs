@@ -11,7 +11,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Runs;
 using ScenarioGrid.Starters.Bridges;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Options;
@@ -94,15 +93,17 @@ internal sealed class InitCommand
     {
         if (snapshots.FormatImported() is { } text)
         {
-            File.WriteAllText(Path.Combine(folder, SystemCampaign.InstancesFile), text);
+            ReserveNew(Path.Combine(folder, SystemCampaign.InstancesFile)).Write(text);
         }
 
         foreach (var table in snapshots.ImportedTables.All)
         {
             var tables = Directory.CreateDirectory(Path.Combine(folder, TableSet.FolderName));
-            File.WriteAllBytes(Path.Combine(tables.FullName, table.Hash), table.Bytes.Span);
+            OutputFile.InOwnFolder(Path.Combine(tables.FullName, table.Hash)).Write(to => to.Write(table.Bytes.Span));
         }
     }
+
+    private static OutputFile ReserveNew(string path) => OutputFile.Reserve(path, OutputKind.New, "--dir");
 
     private static IEnumerable<string> ListFiles(Dictionary<string, StarterDepth> depths) =>
         depths.Values.Select(depth => depth.File).OfType<string>().DistinctBy(Path.GetFullPath);
@@ -393,16 +394,10 @@ internal sealed class InitCommand
         var campaign = Path.Combine(folder, "campaign.yaml");
         var schema = Path.Combine(folder, "scenariogrid.schema.json");
         string[] files = [campaign, schema, .. inputs.Select(input => Path.Combine(folder, input))];
-        foreach (var file in files)
-        {
-            CommonOptions.Require(!File.Exists(file),
-                $"{file} exists and is not overwritten; choose another folder with --dir");
-        }
-
+        var reserved = Array.ConvertAll(files, ReserveNew);
         Directory.CreateDirectory(folder);
-        var schemaText = XmlDocs.CreateSchema(parsed.GetDocumentedCatalog()) + "\n";
-        AtomicFile.Write(schema, s => s.Write(Encoding.UTF8.GetBytes(schemaText)));
-        AtomicFile.Write(campaign, s => s.Write(text));
+        reserved[1].Write(XmlDocs.CreateSchema(parsed.GetDocumentedCatalog()) + "\n");
+        reserved[0].Write(to => to.Write(text));
         Array.ForEach(files, Terminal.WriteLine);
         return campaign;
     }

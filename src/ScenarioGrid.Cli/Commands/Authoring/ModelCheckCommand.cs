@@ -43,6 +43,9 @@ internal static class ModelCheckCommand
         {
             var path = parsed.GetValue(file)!;
             var bytes = CampaignArguments.ReadBounded(path);
+            var replayFile = parsed.GetValue(replay) is { } name
+                ? OutputFile.Reserve(name, OutputKind.Replay, replay.Name)
+                : null;
             var terminal = new Terminal(parsed.GetValue(noColor));
             var constants = ParseConstants(parsed.GetValue(set) ?? []);
             var problems = new DiagnosticBag();
@@ -52,7 +55,7 @@ internal static class ModelCheckCommand
                 var values = new Dictionary<string, BigInteger>(constants, StringComparer.Ordinal);
                 point.ForEach(p => values[p.Constant] = p.Value);
                 var model = CheckFile.Read(path, bytes, values, problems) ?? throw new CommandException(problems);
-                if (parsed.GetValue(replay) is not null)
+                if (replayFile is not null)
                 {
                     CheckReplay(model, parsed.GetCatalog());
                 }
@@ -66,8 +69,7 @@ internal static class ModelCheckCommand
                 var outcome = await Cancellable.RunAsync(Explore, stop);
                 terminal.HideProgress();
                 printer.Add(model, outcome, point, clock.Elapsed);
-                if (parsed.GetValue(replay) is { } replayFile
-                    && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } violated)
+                if (replayFile is not null && outcome.Rules.FirstOrDefault(r => r.Holds == false) is { } violated)
                 {
                     WriteReplay(model, violated, parsed.GetCatalog(), replayFile, terminal);
                 }
@@ -111,8 +113,9 @@ internal static class ModelCheckCommand
     /// that the verdict is still shown.
     /// </summary>
     private static void WriteReplay(
-        CheckModel model, RuleOutcome violated, ComponentCatalog catalog, string replayFile, Terminal terminal)
+        CheckModel model, RuleOutcome violated, ComponentCatalog catalog, OutputFile output, Terminal terminal)
     {
+        var replayFile = output.Name;
         var problems = new DiagnosticBag();
         var campaign = Replay.CreateCampaign(model, violated.Trace, catalog, problems);
         Terminal.WriteWarnings(problems.Warnings);
@@ -125,7 +128,7 @@ internal static class ModelCheckCommand
             return;
         }
 
-        File.WriteAllText(replayFile, campaign.Text);
+        output.Write($"{OutputKind.ReplayMarker}\n{campaign.Text}");
         if (model.Constants.Count > 0)
         {
             var constants = model.Constants.Select(constant => $"{constant.Key}={constant.Value}");

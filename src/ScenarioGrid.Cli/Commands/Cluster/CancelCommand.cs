@@ -10,6 +10,7 @@ internal static class CancelCommand
     public static Command Create()
     {
         var builder = new CampaignCommandBuilder();
+        builder.Campaign.Description = "Complete campaign id";
         var reason = new Option<string>("--reason")
         {
             Description = "Reason to record in the log",
@@ -21,7 +22,7 @@ internal static class CancelCommand
             + "Example: scenariogrid cancel coupled-crisis-01 --reason \"wrong seed\"", async (link, parsed, _, _) =>
         {
             var name = parsed.GetValue(builder.Campaign)!;
-            var id = (await link.FindAsync(name)).Campaign;
+            var id = (await link.FindExactAsync(name)).Campaign;
             var status = await link.Service.CancelAsync(id, parsed.GetValue(reason)!, link.Caller);
             Terminal.WriteLine(ClusterProgress.Summarise(status));
             return ExitCode.Ok;

@@ -2,10 +2,13 @@ using System.CommandLine;
 using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
+using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Hosting.Settings;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -26,7 +29,7 @@ internal static class ClusterCommand
     {
         Description = "Folder for the state, logs and data of the local cluster",
         HelpName = "folder",
-        DefaultValueFactory = _ => ClusterState.DefaultFolder,
+        DefaultValueFactory = _ => ClusterFolder.Default.Path,
     };
 
     private static Command Up()
@@ -59,6 +62,7 @@ internal static class ClusterCommand
             CommonOptions.Require(
                 firstPort is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;
+            CommonOptions.Require(path.Length > 0, "--dir needs the name of a folder");
 
             // Reading the settings here reports a mistake before any process starts.
             MonitoringSettingsReader.ReadLocal(parsed.GetValue(connections));
@@ -71,11 +75,7 @@ internal static class ClusterCommand
             };
             var state = await manager.UpAsync(count, firstPort, stop);
             Print(state);
-            var isDefaultFolder = path == ClusterState.DefaultFolder;
-            var clusterOption = isDefaultFolder ? "" : $" --cluster {state.Address?.Text}";
-            var folderOption = isDefaultFolder ? "" : $" --dir {path}";
-            terminal.WriteMessage($"next: scenariogrid submit campaign.yaml{clusterOption}, or: "
-                + $"scenariogrid cluster status{folderOption}");
+            await PrintNextStepsAsync(new ClusterFolder(path), terminal);
             return ExitCode.Ok;
         });
         return command;
@@ -98,6 +98,18 @@ internal static class ClusterCommand
                     $"no cluster was started in {Path.GetFullPath(path)}; go to the folder in which you started it");
         });
         return command;
+    }
+
+    private static async Task PrintNextStepsAsync(ClusterFolder folder, Terminal terminal)
+    {
+        if (LocalCluster.FindAddress(folder) is { } address)
+        {
+            await PageLink.PrintAsync(address, "/", terminal);
+        }
+
+        string[] option = folder == ClusterFolder.Default ? [] : ["--cluster", LocalCluster.GetName(folder)];
+        terminal.WriteMessage($"next: {ShellCommand.Format(["submit", "campaign.yaml", .. option])}, or: "
+            + ShellCommand.Format(["cluster", "status", .. option]));
     }
 
     private static void Print(ClusterState state)

@@ -17,7 +17,7 @@ internal static class ClusterDrainCommand
     {
         var silo = new Argument<string>("silo")
         {
-            Description = "Silo or host as shown by 'cluster status', or a unique prefix of it",
+            Description = "Silo or host as shown by 'cluster status', or the address or machine of only one silo",
             HelpName = "silo",
         };
         var cluster = ClusterOption.Create();
@@ -43,8 +43,7 @@ internal static class ClusterDrainCommand
 
     private static SiloSummary Find(SiloSummary[] silos, string name)
     {
-        var found = silos.Where(s => s.Silo.StartsWith(name, StringComparison.Ordinal)
-            || s.Host.StartsWith(name, StringComparison.Ordinal)).ToList();
+        var found = silos.Where(s => IsNamed(s.Silo, name) || IsNamed(s.Host, name)).ToList();
         return found.Count switch
         {
             1 => found[0],
@@ -54,6 +53,10 @@ internal static class ClusterDrainCommand
                 ExitCode.NotFound, $"'{name}' is ambiguous; use {string.Join(" or ", found.Select(s => s.Silo))}"),
         };
     }
+
+    /// <summary>Compares whole parts of ADDRESS:PORT@START or MACHINE/PID, so 10.0.0.1 is not 10.0.0.17.</summary>
+    private static bool IsNamed(string full, string name) =>
+        full.StartsWith(name, StringComparison.Ordinal) && full[name.Length..] is "" or [':' or '@' or '/', ..];
 
     /// <summary>Waits until the silo has left the cluster, and returns the number of silos still working.</summary>
     /// <remarks>There is no timeout, because the silo finishes its tasks however long they take.</remarks>

@@ -4,9 +4,9 @@ using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
-using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
@@ -41,7 +41,7 @@ internal static class ClusterStatusCommand
             if (address is null && ClusterState.Read(parsed.GetValue(folder)!) is { } state)
             {
                 ReportExitedProcesses(state, terminal);
-                address = ClusterOption.Local(state)
+                address = LocalCluster.FindAddress(new ClusterFolder(parsed.GetValue(folder)!))
                     ?? throw new CommandException(
                         ExitCode.Unreachable, "no silo is running; start one with: scenariogrid cluster up");
             }

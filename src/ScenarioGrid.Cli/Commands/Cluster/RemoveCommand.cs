@@ -15,7 +15,7 @@ internal static class RemoveCommand
     {
         var names = new Argument<string[]>("run")
         {
-            Description = "Run ids, unique prefixes of them, or paths of run folders",
+            Description = "Complete run ids, or paths of run folders",
             HelpName = "run",
             Arity = ArgumentArity.OneOrMore,
         };
@@ -37,60 +37,82 @@ internal static class RemoveCommand
         {
             var ids = parsed.GetValue(names)!;
             var isConfirmed = parsed.GetValue(yes);
-            if (parsed.GetValue(cluster) is null or ClusterAddress.None)
-            {
-                // Resolve all names first, so that a wrong one is reported before anything is deleted.
-                var root = parsed.GetValue(runs)!;
-                var paths = ids.Select(name => CommonOptions.GetRunPath(root, name)).Distinct().ToList();
-                return paths
-                    .Select(path => RemoveLocal(path, isConfirmed))
-                    .FirstOrDefault(exit => exit != ExitCode.Ok, ExitCode.Ok);
-            }
-
-            var exitCode = ExitCode.Ok;
-            for (var i = 0; i < ids.Length && exitCode == ExitCode.Ok; i++)
-            {
-                exitCode = await RemoveRemoteAsync(
-                    ClusterOption.GetRequired(parsed.GetValue(cluster)), ids[i], isConfirmed, stop);
-            }
-
-            return exitCode;
+            return parsed.GetValue(cluster) is null or ClusterAddress.None
+                ? RemoveLocal(parsed.GetValue(runs)!, ids, isConfirmed)
+                : await RemoveRemoteAsync(ClusterOption.GetRequired(parsed.GetValue(cluster)), ids, isConfirmed, stop);
         });
         return command;
     }
 
-    private static int RemoveLocal(string path, bool isConfirmed)
+    private static int RemoveLocal(string root, string[] names, bool isConfirmed)
     {
-        if (RunFolder.IsLocked(path))
+        // All names are checked first, so that a wrong one is reported before anything is deleted.
+        var paths = names.Select(name => FindRun(root, name))
+            .DistinctBy(path => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))).ToList();
+        foreach (var path in paths)
         {
-            throw new CommandException(ExitCode.Usage, $"{path} is being written by another process right now");
+            if (!isConfirmed && !Confirmation.Ask($"remove {path}?"))
+            {
+                return ExitCode.Interrupted;
+            }
+
+            RequireUnlocked(path);
+            Directory.Delete(path, recursive: true);
+            Terminal.WriteLine($"removed {path}");
         }
 
-        // A mistyped path must not delete an unrelated folder.
-        CommonOptions.Require(File.Exists(Path.Combine(path, "manifest.json")),
-            $"{path} is not a run folder: it has no manifest.json");
-        if (!isConfirmed && !Confirmation.Ask($"remove {path}?"))
-        {
-            return ExitCode.Interrupted;
-        }
-
-        Directory.Delete(path, recursive: true);
-        Terminal.WriteLine($"removed {path}");
         return ExitCode.Ok;
     }
 
-    private static async Task<int> RemoveRemoteAsync(
-        ClusterAddress address, string name, bool isConfirmed, CancellationToken stop)
+    /// <summary>Returns the folder that an argument names exactly, if it contains a run and no other project.</summary>
+    private static string FindRun(string root, string name)
     {
-        await using var link = await ClusterConnection.OpenAsync(address, new Terminal(noColor: true), stop);
-        var id = (await link.FindAsync(name)).Campaign;
-        if (!isConfirmed && !Confirmation.Ask($"remove {id} and its results from {link.Address}?"))
+        var isPath = CommonOptions.IsPath(name);
+        var ids = RunFolder.ListIds(root);
+        if (isPath ? !Directory.Exists(name) : !ids.Contains(name))
         {
-            return ExitCode.Interrupted;
+            throw new CommandException(
+                ExitCode.NotFound, $"there is no run '{name}' in {root}{CommonOptions.SuggestId(name, ids)}");
         }
 
-        await link.Service.RemoveAsync(id, link.Caller);
-        Terminal.WriteLine($"removed {id} from {link.Address}");
+        var path = isPath ? name : Path.Combine(root, name);
+        var foreign = RunLayout.ListForeignEntries(path).ToList();
+
+        // A run with a damaged manifest is recognised by its id, and by having no file that a run does not write.
+        var isDamagedRun = !isPath && foreign.Count == 0 && File.Exists(Path.Combine(path, RunLayout.Manifest));
+        CommonOptions.Require(isDamagedRun || RunLayout.HasManifest(path),
+            $"{path} is not a run folder: it has no {RunLayout.Manifest} of a run; nothing was deleted");
+        var project = foreign.OfType<DirectoryInfo>().FirstOrDefault();
+        CommonOptions.Require(project is null,
+            $"{path} contains the folder {project?.Name}, which is no part of the run; move it away first");
+        RequireUnlocked(path);
+        return path;
+    }
+
+    private static void RequireUnlocked(string path) =>
+        CommonOptions.Require(!RunFolder.IsLocked(path), $"{path} is being written by another process right now");
+
+    private static async Task<int> RemoveRemoteAsync(
+        ClusterAddress address, string[] names, bool isConfirmed, CancellationToken stop)
+    {
+        await using var link = await ClusterConnection.OpenAsync(address, new Terminal(noColor: true), stop);
+        var ids = new List<string>();
+        foreach (var name in names)
+        {
+            ids.Add((await link.FindExactAsync(name)).Campaign);
+        }
+
+        foreach (var id in ids.Distinct())
+        {
+            if (!isConfirmed && !Confirmation.Ask($"remove {id} and its results from {link.Address}?"))
+            {
+                return ExitCode.Interrupted;
+            }
+
+            await link.Service.RemoveAsync(id, link.Caller);
+            Terminal.WriteLine($"removed {id} from {link.Address}");
+        }
+
         return ExitCode.Ok;
     }
 }

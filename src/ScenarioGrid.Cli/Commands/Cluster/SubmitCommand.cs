@@ -65,8 +65,7 @@ internal static class SubmitCommand
             PrintResponse(campaign, response, parsed.GetValue(output)!, isDetached, terminal);
             if (address is HttpAddress http)
             {
-                var site = http.Urls[0].GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped).TrimEnd('/');
-                terminal.WriteMessage($"in a browser: {site}/runs/{response.Campaign}");
+                await PageLink.PrintAsync(http, $"/runs/{response.Campaign}", terminal);
             }
 
             return isDetached ? ExitCode.Ok : await CollectAsync(

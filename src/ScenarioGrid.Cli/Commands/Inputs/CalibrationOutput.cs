@@ -1,9 +1,7 @@
 using System.CommandLine;
-using System.Text;
 using ScenarioGrid.Analysis.Calibration;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -23,7 +21,7 @@ internal sealed class CalibrationOutput
     /// <summary>The command-line options.</summary>
     public IEnumerable<Option> All => [_file, _format, _json, _noColor];
 
-    /// <summary>Throws a usage error if the options conflict, or if the output could replace an input.</summary>
+    /// <summary>Throws a usage error if the options conflict, or if the file must not be replaced.</summary>
     public void Check(ParseResult parsed)
     {
         var file = parsed.GetValue(_file);
@@ -31,8 +29,7 @@ internal sealed class CalibrationOutput
             file != "-" || !IsJson(parsed), "--out - and --json both write to standard output; give --out a file");
         CommonOptions.Require(file is null or "-" || Path.GetExtension(file).ToUpperInvariant() is ".YAML" or ".YML",
             "--out must end in .yaml or .yml, so that a campaign can include the file");
-        CommonOptions.Require(file is null or "-" || !IsCampaign(file),
-            $"--out would replace the campaign {file}; write another file, and list it under 'include'");
+        _ = Reserve(parsed);
     }
 
     /// <summary>Writes the YAML file if one was requested, and prints the results.</summary>
@@ -42,16 +39,11 @@ internal sealed class CalibrationOutput
     /// <param name="document">The results for serialisation as JSON.</param>
     public void Write(ParseResult parsed, string yaml, Action<Terminal> print, object document)
     {
-        var file = parsed.GetValue(_file);
-        if (file == "-")
+        var file = Reserve(parsed);
+        file?.Write(yaml);
+        if (file is { IsStandardOutput: true })
         {
-            Console.Out.Write(yaml);
             return;
-        }
-
-        if (file is not null)
-        {
-            AtomicFile.WriteResult(file, stream => stream.Write(Encoding.UTF8.GetBytes(yaml)));
         }
 
         Print(parsed, terminal =>
@@ -60,7 +52,7 @@ internal sealed class CalibrationOutput
             Terminal.WriteLine();
             terminal.WriteParagraph(file is null
                 ? "Add --out FILE.yaml to write a file that a campaign can include."
-                : $"Wrote {file}. List it under 'include' in a campaign.");
+                : $"Wrote {file.Name}. List it under 'include' in a campaign.");
         }, document);
     }
 
@@ -89,9 +81,8 @@ internal sealed class CalibrationOutput
         }
     }
 
-    /// <summary>Returns true if a file has the top-level key that an included file cannot have.</summary>
-    private static bool IsCampaign(string file) => new FileInfo(file) is { Exists: true, Length: > 0 }
-        && File.ReadLines(file).Any(line => line.StartsWith("campaign:", StringComparison.Ordinal));
+    private OutputFile? Reserve(ParseResult parsed) =>
+        parsed.GetValue(_file) is { } path ? OutputFile.Reserve(path, OutputKind.Calibration, _file.Name) : null;
 
     private bool IsJson(ParseResult parsed) => parsed.GetValue(_json) || parsed.GetValue(_format) == "json";
 }

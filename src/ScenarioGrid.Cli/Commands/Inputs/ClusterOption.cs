@@ -1,6 +1,6 @@
 using System.CommandLine;
-using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Client.Remote;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -15,7 +15,7 @@ internal static class ClusterOption
     public const string Help = "\n\nCluster addresses:\n"
         + "- http(s)://host:port, with a token in SCENARIOGRID_TOKEN_FILE\n"
         + "- redis://host:port[/clusterId], on a trusted network, with a password in SCENARIOGRID_REDIS_PASSWORD_FILE\n"
-        + "- local, the cluster that 'cluster up' started in this folder";
+        + "- local, the cluster that 'cluster up' started in this folder, or local:FOLDER for one with --dir";
 
     /// <summary>Help text for commands that read a run.</summary>
     public const string RunHelp = "\n\nIf the run is not on this machine, or was fetched from a cluster, its missing "
@@ -37,23 +37,13 @@ internal static class ClusterOption
 
     /// <summary>Returns the specified cluster, otherwise the running local cluster, otherwise null.</summary>
     public static ClusterAddress? Find(string? flag) =>
-        string.IsNullOrEmpty(GetSpecified(flag)) ? Local(ClusterState.DefaultFolder) : FindSpecified(flag);
+        string.IsNullOrEmpty(GetSpecified(flag))
+            ? LocalCluster.FindAddress(ClusterFolder.Default)
+            : FindSpecified(flag);
 
     /// <summary>Returns the cluster specified by the option or the environment variable, or null.</summary>
     public static ClusterAddress? FindSpecified(string? flag) =>
-        GetSpecified(flag) is { Length: > 0 } text && text != ClusterAddress.None ? Parse(text) : null;
+        GetSpecified(flag) is { Length: > 0 } text && text != ClusterAddress.None ? LocalCluster.Resolve(text) : null;
 
     private static string? GetSpecified(string? flag) => flag ?? Environment.GetEnvironmentVariable(Variable);
-
-    private static ClusterAddress Parse(string text) => text == ClusterAddress.Local
-        ? Local(ClusterState.DefaultFolder) ?? throw new CommandException(ExitCode.NotFound,
-            $"no local cluster is running in {ClusterState.DefaultFolder}; start one with: scenariogrid cluster up")
-        : ClusterAddress.Parse(text);
-
-    /// <summary>Returns the address of the running silos of a local cluster, or null if none is running.</summary>
-    public static HttpAddress? Local(ClusterState? state) => state?.Address is { } address
-        ? address with { Name = ClusterAddress.Local }
-        : null;
-
-    private static HttpAddress? Local(string folder) => Local(ClusterState.Read(folder));
 }

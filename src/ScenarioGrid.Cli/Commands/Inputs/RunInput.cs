@@ -73,7 +73,7 @@ internal sealed class RunInput
         }
 
         // A run computed on this machine takes precedence unless --cluster is given.
-        var isLocalRun = hasLocalCopy && RunManifest.Read(Path.Combine(localPath!, "manifest.json")).Cluster is null;
+        var isLocalRun = hasLocalCopy && RunManifest.Read(Path.Combine(localPath!, RunLayout.Manifest)).Cluster is null;
         var isExplicit = clusterText is not null;
         if (isLocalRun && !isExplicit)
         {

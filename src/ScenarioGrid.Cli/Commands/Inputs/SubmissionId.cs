@@ -52,7 +52,7 @@ internal static class SubmissionId
     {
         try
         {
-            return RunManifest.Read(Path.Combine(folder, "manifest.json"));
+            return RunManifest.Read(Path.Combine(folder, RunLayout.Manifest));
         }
         catch (Exception e) when (e is RunFolderException or IOException or UnauthorizedAccessException)
         {

@@ -7,7 +7,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Backtesting;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -78,6 +77,10 @@ internal sealed class BacktestCommand
         CommonOptions.Require(
             !_input.GetOverrides(parsed).Any(entry => entry.StartsWith("scenario.horizon=", StringComparison.Ordinal)),
             "each event determines its own horizon; remove --set scenario.horizon, and shorten the event instead");
+        CommonOptions.Require(parsed.GetValue(_report) != "-", "--report needs the name of a file");
+        var output = parsed.GetValue(_report) is { } file
+            ? OutputFile.Reserve(file, OutputKind.Page, _report.Name)
+            : null;
         var campaign = Directory.Exists(parsed.GetValue(_input.File)) ? null : await _input.ReadAsync(parsed, stop);
         var problems = new DiagnosticBag();
         var plan = await Cancellable.RunAsync(
@@ -115,13 +118,13 @@ internal sealed class BacktestCommand
             }
 
             var defaultName = $"{name}-{summary.ResultHash[..HashLength]}.html";
-            var report = Path.GetFullPath(parsed.GetValue(_report) ?? Path.Combine(root, defaultName));
+            var report = output ?? OutputFile.InOwnFolder(Path.Combine(root, defaultName));
             var page = new BacktestPage(summary, (campaign?.Warnings ?? []).Union(problems.Warnings))
             {
                 EngineVersion = EngineVersion.Extract(runs.Engine!),
             };
-            AtomicFile.WriteResult(report, page.Write);
-            terminal.WriteMessage($"report: {report}");
+            report.Write(page.Write);
+            terminal.WriteMessage($"report: {Path.GetFullPath(report.Name)}");
             terminal.WriteMessage($"next: scenariogrid resume {summary.Runs.First().Id}");
             return ExitCode.Ok;
         }, stop);

@@ -46,6 +46,7 @@ internal static class ExportCommand
             var chosen = parsed.GetValue(format) ?? FindFormat(file) ?? "csv";
             CommonOptions.Require(!parsed.GetValue(isLong) || chosen != "parquet", "--long writes csv, json or jsonl");
             using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
+            var output = OutputFile.Reserve(file, OutputKind.FromFormat(chosen), to.Name, folder.Manifest.ListInputs());
             var final = await Cancellable.RunAsync(() => new FinalResults(folder), stop);
             var results = WithCancellation(final.Read(), stop);
             Action<FinalResults, IEnumerable<CellResult>, string, TextWriter> write =
@@ -54,15 +55,15 @@ internal static class ExportCommand
             {
                 CommonOptions.Require(file != "-" || Console.IsOutputRedirected,
                     "Parquet is a binary format; specify a file with --out");
-                WriteParquet(final.Table, results, file);
+                WriteParquet(final.Table, results, output);
             }
-            else if (file == "-")
+            else if (output.IsStandardOutput)
             {
                 write(final, results, chosen, Console.Out);
             }
             else
             {
-                OutputFile.Write(file, stream =>
+                output.WriteAndPrintPath(stream =>
                 {
                     using var text = new StreamWriter(stream, new UTF8Encoding(false), leaveOpen: true);
                     text.NewLine = "\n";
@@ -88,11 +89,11 @@ internal static class ExportCommand
         }
     }
 
-    private static void WriteParquet(ResultTable table, IEnumerable<CellResult> results, string file)
+    private static void WriteParquet(ResultTable table, IEnumerable<CellResult> results, OutputFile output)
     {
-        if (file != "-")
+        if (!output.IsStandardOutput)
         {
-            OutputFile.Write(file, stream => table.WriteAsync(stream, results).GetAwaiter().GetResult());
+            output.WriteAndPrintPath(stream => table.WriteAsync(stream, results).GetAwaiter().GetResult());
             return;
         }
 

@@ -42,6 +42,11 @@ internal static class ReportCommand
             using var folder = await run.OpenAsync(parsed, terminal, stop);
             RunInput.WarnOfOtherEngine(folder, terminal);
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
+            var ownFile = Path.GetFullPath(Path.Combine(folder.FullPath, writer.FileName));
+            var output = parsed.GetValue(to) is { } file && (file == "" || Path.GetFullPath(file) != ownFile)
+                ? OutputFile.Reserve(
+                    file, OutputKind.FromFormat(parsed.GetValue(format)!), to.Name, folder.Manifest.ListInputs())
+                : OutputFile.InOwnFolder(Path.Combine(folder.FullPath, writer.FileName));
             var outcome = await Cancellable.RunAsync(
                 () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);
             if (parsed.GetValue(map) && outcome.Map is null)
@@ -49,8 +54,7 @@ internal static class ReportCommand
                 outcome = await AddMapAsync(folder, outcome, terminal, stop);
             }
 
-            var file = parsed.GetValue(to) ?? Path.Combine(folder.FullPath, writer.FileName);
-            OutputFile.Write(file, stream => writer.Write(new ReportData(outcome), stream));
+            output.WriteAndPrintPath(stream => writer.Write(new ReportData(outcome), stream));
             ShowCommand.WarnIfUnfinished(folder, terminal);
             return ExitCode.Ok;
         });

@@ -56,6 +56,8 @@ public sealed class MonitorView(
     public bool IsSweepOutdated => status.LastSweep is { } sweep && sweep.Inputs.Any(used => status.Inputs.Any(
         input => input.Instance == used.Instance && !input.IsFixed && !used.IsFixed && input.Version > used.Version));
 
+    public string AlertsUrl => PageUrls.ForMonitor(status.Name) + "#alerts";
+
     /// <summary>Links to the other pages of the history.</summary>
     public IEnumerable<LinkView> Pages
     {

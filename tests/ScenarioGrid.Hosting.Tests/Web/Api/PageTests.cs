@@ -1,5 +1,6 @@
 using System.Net;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Web.Http;
 
 namespace ScenarioGrid.Hosting.Tests.Web.Api;
@@ -7,6 +8,8 @@ namespace ScenarioGrid.Hosting.Tests.Web.Api;
 /// <summary>Tests the login and the role checks of a silo's pages.</summary>
 public sealed class PageTests : IAsyncLifetime
 {
+    private const int SessionPathLength = 35;
+
     private TestApiServer _server = null!;
 
     public async Task InitializeAsync() => _server = await TestApiServer.StartAsync();
@@ -36,7 +39,7 @@ public sealed class PageTests : IAsyncLifetime
 
         var response = await Post(reader, login, ("token", _server.Tokens[Role.Viewer]));
 
-        Assert.Equal(Link, response.Headers.Location!.OriginalString);
+        Assert.Equal(Link, response.Headers.Location!.OriginalString[SessionPathLength..]);
     }
 
     [Theory]
@@ -52,7 +55,7 @@ public sealed class PageTests : IAsyncLifetime
 
         var response = await Post(reader, $"/login?next={next}", ("token", _server.Tokens[Role.Viewer]));
 
-        Assert.Equal("/", response.Headers.Location!.OriginalString);
+        Assert.Matches(@"^/s/\w{32}/$", response.Headers.Location!.OriginalString);
     }
 
     [Fact]
@@ -61,7 +64,7 @@ public sealed class PageTests : IAsyncLifetime
         using var viewer = Browser();
         await LogIn(viewer, _server.Tokens[Role.Viewer]);
 
-        Assert.Contains("href=\"/runs/mine\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
+        Assert.Contains("href=\"runs/mine\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
         Assert.DoesNotContain(">Run all", await viewer.GetStringAsync("/what-if"), StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.Forbidden, (await Post(viewer, "/runs/mine/cancel")).StatusCode);
         Assert.Contains("has read-only access", await Text(await Post(viewer, "/what-if", ("text", "a: b"))),
@@ -96,18 +99,18 @@ public sealed class PageTests : IAsyncLifetime
 
         Assert.Equal(HttpStatusCode.Forbidden, rejected.StatusCode);
         Assert.Contains("requires the operator role", await Text(rejected), StringComparison.Ordinal);
-        Assert.DoesNotContain("href=\"/cluster\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
+        Assert.DoesNotContain("href=\"cluster\"", await viewer.GetStringAsync("/"), StringComparison.Ordinal);
 
         using var @operator = Browser();
         await LogIn(@operator, _server.Tokens[Role.Operator]);
         var page = await @operator.GetStringAsync("/cluster");
 
-        Assert.Contains("href=\"/cluster\"", await @operator.GetStringAsync("/"), StringComparison.Ordinal);
+        Assert.Contains("href=\"cluster\"", await @operator.GetStringAsync("/"), StringComparison.Ordinal);
         Assert.Contains("<b>1 of 1</b><span>silos working</span>", page, StringComparison.Ordinal);
         Assert.Contains("<b>31</b><span>tasks ready</span>", page, StringComparison.Ordinal);
-        Assert.Contains("href=\"/runs/hers\"", page, StringComparison.Ordinal);
+        Assert.Contains("href=\"runs/hers\"", page, StringComparison.Ordinal);
         Assert.Equal(HttpStatusCode.OK, (await @operator.GetAsync(OpenApi.Path)).StatusCode);
-        Assert.Contains($"href=\"{OpenApi.Path}\"", page, StringComparison.Ordinal);
+        Assert.Contains($"href=\".{OpenApi.Path}\"", page, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -122,14 +125,49 @@ public sealed class PageTests : IAsyncLifetime
         Assert.Empty(_server.Service.Changes);
     }
 
-    /// <summary>Creates a client that keeps cookies and does not follow redirects.</summary>
-    private HttpClient Browser() => new(new HttpClientHandler { AllowAutoRedirect = false })
+    [Theory]
+    [InlineData("localhost", @"; path=/s/\w{32}/;")]
+    [InlineData("127.0.0.1", @"; path=/s/\w{32}/;")]
+    [InlineData("10.0.0.7", "; path=/;")]
+    public async Task On_loopback_the_cookie_is_hidden_from_other_ports(string host, string path)
+    {
+        using var reader = Browser();
+        reader.DefaultRequestHeaders.Host = host;
+
+        var response = await Post(reader, "/login", ("token", _server.Tokens[Role.Viewer]));
+
+        Assert.Matches(path, response.Headers.GetValues("Set-Cookie").Single());
+    }
+
+    [Fact]
+    public async Task A_login_secret_works_once_and_has_the_role_of_its_token()
+    {
+        using var api = new HttpCampaignService([_server.Address], _server.Tokens[Role.Viewer]);
+        var link = $"/cluster?secret={await api.CreateLoginSecretAsync()}";
+        using var first = new HttpClient { BaseAddress = _server.Address };
+        using var second = new HttpClient { BaseAddress = _server.Address };
+
+        Assert.Equal(HttpStatusCode.Forbidden, (await first.GetAsync(link)).StatusCode);
+        Assert.Equal("/login", (await second.GetAsync(link)).RequestMessage!.RequestUri!.AbsolutePath);
+    }
+
+    /// <summary>Creates a client that does not follow redirects.</summary>
+    private HttpClient Browser() => new(new HttpClientHandler { AllowAutoRedirect = false, UseCookies = false })
     {
         BaseAddress = _server.Address,
     };
 
-    private static async Task<string> LogIn(HttpClient client, string token) =>
-        await Text(await Post(client, "/login", ("token", token)));
+    /// <summary>Logs in. The client then sends the cookie with every path.</summary>
+    private static async Task<string> LogIn(HttpClient client, string token)
+    {
+        var response = await Post(client, "/login", ("token", token));
+        if (response.Headers.TryGetValues("Set-Cookie", out var cookies))
+        {
+            client.DefaultRequestHeaders.Add("Cookie", cookies.Single().Split(';')[0]);
+        }
+
+        return await Text(response);
+    }
 
     private static Task<HttpResponseMessage> Post(
         HttpClient client, string path, params (string Name, string Value)[] fields) =>

@@ -60,6 +60,7 @@ public sealed class RoleTableTests
         ("/api/v1/monitors/mine/resume", "POST", Role.Submitter, 200),
         ("/api/v1/monitors/mine/confirm", "POST", Role.Submitter, 400),
         ("/api/v1/what-if", "POST", Role.Submitter, 400),
+        ("/api/v1/login-secrets", "POST", Role.Viewer, 200),
         ("/api/v1/openapi.json", "GET", Role.Viewer, 200),
         ("/metrics", "GET", Role.Viewer, 200),
         ("/health/live", "GET", null, 200),

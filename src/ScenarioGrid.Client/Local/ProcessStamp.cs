@@ -1,20 +1,17 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
-using System.Runtime.InteropServices;
-using ScenarioGrid.Hosting;
 
-namespace ScenarioGrid.Cli.DevCluster;
+namespace ScenarioGrid.Client.Local;
 
 /// <summary>
 /// Identifies a process by its id and start time. The id alone is unsafe, because the operating system reuses it.
 /// </summary>
 /// <param name="Pid">Process id.</param>
 /// <param name="Started">The start time, as an opaque string that is only compared for equality.</param>
-internal sealed record ProcessStamp(int Pid, string Started)
+public sealed record ProcessStamp(int Pid, string Started)
 {
     private const string BootFile = "/proc/sys/kernel/random/boot_id";
-    private const int Sigterm = 15;
 
     /// <summary>Whether this process is still running.</summary>
     public bool IsAlive => Find(Pid) == this;
@@ -28,42 +25,6 @@ internal sealed record ProcessStamp(int Pid, string Started)
         }
 
         return OperatingSystem.IsLinux() ? FindOnLinux(pid) : FindOnOtherSystems(pid);
-    }
-
-    /// <summary>Asks the process to shut down, unless it has exited.</summary>
-    /// <remarks>On Windows only a silo can be asked. A store is killed, which loses no acknowledged write.</remarks>
-    public void RequestStop()
-    {
-        if (!IsAlive)
-        {
-            return;
-        }
-
-        if (!OperatingSystem.IsWindows())
-        {
-            _ = SendSignal(Pid, Sigterm);
-        }
-        else if (!StopEvent.TrySet(Pid))
-        {
-            Kill();
-        }
-    }
-
-    /// <summary>Ends the process immediately, unless it has exited.</summary>
-    public void Kill()
-    {
-        try
-        {
-            using var process = Process.GetProcessById(Pid);
-            if (IsAlive)
-            {
-                process.Kill();
-            }
-        }
-        catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)
-        {
-            // It has just exited, or it has higher rights. IsAlive tells the caller which.
-        }
     }
 
     private static ProcessStamp? FindOnLinux(int pid)
@@ -97,8 +58,4 @@ internal sealed record ProcessStamp(int Pid, string Started)
             return null;
         }
     }
-
-    [DllImport("libc", EntryPoint = "kill")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SendSignal(int pid, int signal);
 }

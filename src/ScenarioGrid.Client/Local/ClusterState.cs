@@ -1,23 +1,20 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Runs;
 
-namespace ScenarioGrid.Cli.DevCluster;
+namespace ScenarioGrid.Client.Local;
 
 /// <summary>
 /// The processes that <c>cluster up</c> started. The state is saved after each start, so that <c>cluster down</c> finds
 /// every process.
 /// </summary>
-internal sealed record ClusterState
+public sealed record ClusterState
 {
-    /// <summary>The version of the state file format.</summary>
-    public const int CurrentSchema = 1;
-
-    /// <summary>The default folder of a development cluster.</summary>
-    public const string DefaultFolder = ".scenariogrid";
+    /// <summary>The version of the state file format. The silos of version 1 have no token and no certificate.
+    /// </summary>
+    public const int CurrentSchema = 2;
 
     private const string FileName = "cluster.json";
 
@@ -36,19 +33,12 @@ internal sealed record ClusterState
     /// <summary>The connections file that was passed to the silos, or null.</summary>
     public string? ConnectionsFile { get; init; }
 
-    /// <summary>The HTTP addresses of the running silos, or null if none is running.</summary>
+    /// <summary>The URLs of the running silos. Another user may have taken the port of one that has exited.</summary>
     [JsonIgnore]
-    public HttpAddress? Address
-    {
-        get
-        {
-            var urls = Silos.Where(s => s.Process.IsAlive).Select(s => s.Http).ToList();
-            return urls.Count == 0 ? null : new HttpAddress(urls);
-        }
-    }
+    public IReadOnlyList<Uri> Urls => [.. Silos.Where(s => s.Process.IsAlive).Select(s => s.Http)];
 
     /// <summary>Reads the state from a folder. Returns null if there is no state file.</summary>
-    /// <exception cref="CommandException">The file is damaged or was written by a newer version.</exception>
+    /// <exception cref="ClusterConnectionException">The file is damaged or was written by a newer version.</exception>
     public static ClusterState? Read(string folder)
     {
         var path = Path.Combine(folder, FileName);
@@ -57,7 +47,7 @@ internal sealed record ClusterState
             var state = JsonSerializer.Deserialize(BoundedFile.ReadAllBytes(path), StateJson.Default.ClusterState)!;
             return state.Schema <= CurrentSchema
                 ? state
-                : throw new CommandException(ExitCode.Usage,
+                : throw new ClusterConnectionException(ConnectionFailure.InvalidAddress,
                     $"{path} was written by a newer version; use that version to stop the cluster");
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
@@ -66,7 +56,7 @@ internal sealed record ClusterState
         }
         catch (JsonException)
         {
-            throw new CommandException(ExitCode.Usage,
+            throw new ClusterConnectionException(ConnectionFailure.InvalidAddress,
                 $"{path} is damaged; stop the cluster's processes (the silos and the store), then delete it");
         }
     }
@@ -83,7 +73,7 @@ internal sealed record ClusterState
 /// <param name="Process">Its process.</param>
 /// <param name="Port">Its port on loopback.</param>
 /// <param name="Program">The name of the program: redis-server or garnet.</param>
-internal sealed record LocalStore(ProcessStamp Process, int Port, string Program);
+public sealed record LocalStore(ProcessStamp Process, int Port, string Program);
 
 /// <summary>A silo of a development cluster.</summary>
 /// <param name="Number">Its number, starting at 1.</param>
@@ -92,7 +82,7 @@ internal sealed record LocalStore(ProcessStamp Process, int Port, string Program
 /// <param name="GatewayPort">Port for Orleans clients.</param>
 /// <param name="Http">The URL of its HTTP API.</param>
 /// <param name="Log">The path of its log file.</param>
-internal sealed record LocalSilo(int Number, ProcessStamp Process, int SiloPort, int GatewayPort, Uri Http, string Log);
+public sealed record LocalSilo(int Number, ProcessStamp Process, int SiloPort, int GatewayPort, Uri Http, string Log);
 
 [JsonSourceGenerationOptions(
     WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
