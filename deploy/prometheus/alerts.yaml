@@ -83,7 +83,7 @@ groups:
         expr: scenariogrid_stuck_threads > 0
         labels: {severity: warning}
         annotations:
-          summary: Silo {{ $labels.instance }} has abandoned {{ $value }} compute threads that did not finish.
+          summary: Silo {{ $labels.instance }} has {{ $value }} threads that have outlasted their timeout.
           runbook: docs/operations.md#stuck-threads
       - alert: ScenarioGridReexecution
         expr: >-

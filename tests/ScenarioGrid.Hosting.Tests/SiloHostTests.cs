@@ -142,6 +142,17 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         Assert.True(ClientFilter.MayCall(null, target, type));
     }
 
+    [Theory]
+    [InlineData("IGrainCallCancellationExtension", true)]
+    [InlineData("IGrainManagementExtension", false)]
+    public void A_client_can_cancel_its_calls_but_not_manage_a_grain(string contract, bool mayCall)
+    {
+        var type = new[] { "Orleans.Core", "Orleans.Core.Abstractions" }
+            .SelectMany(a => Assembly.Load(a).GetTypes()).First(t => t.Name == contract);
+        var target = GrainId.Create("campaign-service", "0");
+        Assert.Equal(mayCall, ClientFilter.MayCall(GrainId.Create("sys.client", "outside"), target, type));
+    }
+
     [Fact]
     public void An_unregistered_type_is_rejected_by_the_serialiser()
     {

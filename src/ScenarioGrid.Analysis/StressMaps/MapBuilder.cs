@@ -33,7 +33,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     /// <summary>Returns the map, or null if no stress affects the limit.</summary>
     public async Task<StressMap?> BuildAsync(double[] settings)
     {
-        var axes = await ChooseAxesAsync().ConfigureAwait(false);
+        var axes = await ChooseAxesAsync();
         if (axes.Count == 0)
         {
             return null;
@@ -44,7 +44,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var ofRows = rows?.Levels.Select(axes[0].Apply) ?? [[]];
         var cases = ofRows.SelectMany(_ => columns.Axis.Levels, (row, level) => Join(row, columns.Apply(level)));
         var width = columns.Axis.Levels.Length;
-        var squares = await SimulateSquaresAsync([.. cases], width).ConfigureAwait(false);
+        var squares = await SimulateSquaresAsync([.. cases], width);
         var inner = Enumerable.Range(0, squares.Length)
             .Where(index => GetVerdict(squares[index]) == Verdict.Undecided && IsInner(squares, index, width));
         return new StressMap(settings, ChooseShownLimit(squares), rows, columns.Axis, squares) { Inner = [.. inner] };
@@ -74,7 +74,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
     {
         var holds = Campaign.Limits[limit].Evaluate(tested[limit]).Margin >= 0;
         var shocks = MapCandidate.FindShocks(inputs, holds).ToList();
-        var effective = await RankAsync(shocks, areShocks: true).ConfigureAwait(false);
+        var effective = await RankAsync(shocks, areShocks: true);
 
         // Two stresses can be harmless alone and break a limit together, so a shock is an axis regardless.
         var sized = shocks.FindAll(shock => shock.Axis.Input == MapInput.ShockSize);
@@ -82,7 +82,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var declared = MapCandidate.FindDeclared(inputs, holds).Take(effective.Count > 0 ? 1 : 0);
         List<MapCandidate> axes = [.. effective.Take(1), .. declared, .. effective.Skip(1)];
         var others = axes.Count < 2 ? MapCandidate.FindOthers(inputs, holds).ToList() : [];
-        var ranked = await RankAsync(others, areShocks: false).ConfigureAwait(false);
+        var ranked = await RankAsync(others, areShocks: false);
         var hasShock = axes.Count > 0;
         axes.AddRange(ranked.OrderByDescending(other => hasShock && other.Axis.Input == MapInput.Liquidity));
 
@@ -105,7 +105,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         var extremes = candidates.Select(candidate => candidate.Apply(candidate.Axis.Levels[^1]));
         var paths = Math.Min(ProbePaths, Campaign.Paths);
         MapChange[][] cases = [.. removals, .. extremes, []];
-        var results = await simulate(cases, paths).ConfigureAwait(false);
+        var results = await simulate(cases, paths);
         _probed.AddRange(cases.Zip(results));
         double GetEffect(int probe) => results[probe].Length > 0 && results[^1].Length > 0
             ? double.MaxNumber(Math.Abs(results[probe][limit].Value - results[^1][limit].Value), 0)
@@ -154,7 +154,7 @@ internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] te
         {
             var stage = open.Min(index => stagesDone[index]);
             open.RemoveAll(index => stagesDone[index] > stage);
-            var results = await simulate(open.ConvertAll(index => cases[index]), stages[stage]).ConfigureAwait(false);
+            var results = await simulate(open.ConvertAll(index => cases[index]), stages[stage]);
             foreach (var (index, result) in open.Zip(results))
             {
                 squares[index] = result;

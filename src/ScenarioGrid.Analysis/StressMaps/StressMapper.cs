@@ -74,13 +74,15 @@ public static class StressMapper
         var testedPaths = isAsSwept ? result.Paths : campaign.Paths;
         var tested = isAsSwept && !hasPeaks
             ? GetLimits(campaign, result)
-            : (await SimulateAsync([[]], testedPaths).ConfigureAwait(false))[0];
+            : (await SimulateAsync([[]], testedPaths))[0];
         var inputs = new ScenarioInputs(campaign, cell.Settings) { Horizon = horizon };
         var builder = new MapBuilder(inputs, limit, tested, SimulateAsync);
-        return tested.Length == 0 ? null : await builder.BuildAsync(cell.Settings).ConfigureAwait(false);
+        return tested.Length == 0 ? null : await builder.BuildAsync(cell.Settings);
     }
 
     /// <summary>Maps one case of a what-if.</summary>
+    /// <remarks>Each round binds the campaign again. It continues on the caller's scheduler, so that this work stays
+    /// in the queue of a server.</remarks>
     /// <param name="campaign">The campaign.</param>
     /// <param name="settings">The settings of the case, as in a <see cref="WhatIfQuestion"/>.</param>
     /// <param name="simulate">The executor, such as a cluster.</param>
@@ -104,7 +106,7 @@ public static class StressMapper
                 Measures = figures, Paths = paths,
             };
             var rows = await WhatIf.Create(campaign, question).RunAsync(simulate, stop)
-                .ToLookupAsync(row => row.Case, cancellationToken: stop).ConfigureAwait(false);
+                .ToLookupAsync(row => row.Case, cancellationToken: stop);
             return [.. cases.Select((_, index) => GetLimits(figures, [.. rows[index]]))];
         }
 
@@ -117,14 +119,14 @@ public static class StressMapper
 
         try
         {
-            if ((await SimulateAsync([[]], campaign.Paths).ConfigureAwait(false))[0] is not [_, ..] tested)
+            if ((await SimulateAsync([[]], campaign.Paths))[0] is not [_, ..] tested)
             {
                 return (null, single);
             }
 
             var tightest = LimitResult.FindSimulated(single, tested).Limit;
             var builder = new MapBuilder(new ScenarioInputs(single, values), tightest, tested, SimulateAsync);
-            return (await builder.BuildAsync(values).ConfigureAwait(false), single);
+            return (await builder.BuildAsync(values), single);
         }
         catch (CampaignException)
         {

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
@@ -50,7 +51,7 @@ internal sealed class TacticSpace
             AddParameters();
             AddOnset(schedule);
         }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
         {
             Error = $"{Attack.Name} could not list its tactics: {exception.Message}";
         }
@@ -207,7 +208,7 @@ internal sealed class TacticSpace
                 var (attack, blockSeconds) = Start(values);
                 duration = double.MaxNumber(attack.GetResponseTime(blockSeconds), 0);
             }
-            catch (Exception exception) when (exception is not OutOfMemoryException)
+            catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
             {
                 // Such a tactic fails again when it is simulated, and the search reports that error.
             }

@@ -13,7 +13,8 @@ public interface ICampaignService
     /// <summary>Accepts a campaign and returns once it is stored.</summary>
     /// <remarks>
     /// Submissions with the same owner, text, block size, partitioning, requested id and engine version are the same
-    /// campaign. Submitting it again returns the existing id.
+    /// campaign. Submitting it again returns the existing id. Cancelling the call stops the loading of the campaign,
+    /// but does not withdraw one that has been loaded.
     /// </remarks>
     /// <exception cref="GridException">
     /// INVALID: the text is not a valid campaign. CONFLICT: the requested id belongs to a campaign with a different
@@ -21,7 +22,7 @@ public interface ICampaignService
     /// </exception>
     [Alias("Submit")]
     [ResponseTimeout(BindingTimeout.Text)]
-    Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller);
+    Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller, CancellationToken stop = default);
 
     /// <summary>
     /// Stores the next chunk of one of the caller's data tables, such as a price history. Tables are uploaded before

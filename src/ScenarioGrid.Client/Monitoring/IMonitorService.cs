@@ -26,7 +26,7 @@ public interface IMonitorService
     /// </exception>
     [Alias("AddMonitor")]
     [ResponseTimeout(BindingTimeout.Text)]
-    Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller);
+    Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller, CancellationToken stop = default);
 
     /// <summary>Lists the monitors that the caller may see, ordered by owner and name.</summary>
     [Alias("ListMonitors")]

@@ -30,7 +30,9 @@ public interface IRegistryService
     /// <exception cref="GridException">INVALID. TABLE_MISSING: a table was not uploaded. CONFLICT: the data is older
     /// than the latest version, or has another kind or chain. BUSY: a quota is used up. FORBIDDEN.</exception>
     [Alias("PushSnapshot")]
-    Task<PushResponse> PushSnapshotAsync(string instance, SnapshotContent content, Caller caller);
+    [ResponseTimeout(BindingTimeout.Text)]
+    Task<PushResponse> PushSnapshotAsync(
+        string instance, SnapshotContent content, Caller caller, CancellationToken stop = default);
 
     /// <summary>Lists the instances that the caller may see, by owner and name.</summary>
     [Alias("ListInstances")]

@@ -22,7 +22,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     /// <summary>The connection, which is closed with this client. Clients of other services may share it.</summary>
     public HttpTransport Transport => _http;
 
-    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
+    public async Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default)
     {
         var partitioned = submission.IsPartitioned ? "true" : "false";
         var priority = submission.Priority.ToString().ToLowerInvariant();
@@ -30,8 +31,8 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
             + (submission.FollowUp is { } followUp ? $"&followUp={Uri.EscapeDataString(followUp)}" : "")
             + (submission.WantsMap ? "&map=true" : "")
             + (submission.Id is { } id ? $"&id={Uri.EscapeDataString(id)}" : "");
-        var response = await _http.RequestJsonAsync<SubmitDocument>(
-            HttpMethod.Post, Campaigns + query, () => CreateYamlContent(submission.Text));
+        var response = await _http.SendForBindingAsync<SubmitDocument>(
+            HttpMethod.Post, Campaigns + query, () => CreateYamlContent(submission.Text), stop);
         return new SubmitResponse(response.Campaign, response.IsNew, response.Cells);
     }
 

@@ -11,7 +11,7 @@ public sealed class HttpMonitorService(HttpTransport http) : IMonitorService
 {
     private const string Monitors = "api/v1/monitors";
 
-    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller)
+    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller, CancellationToken stop = default)
     {
         var query = FormatQuery(
         [
@@ -19,8 +19,8 @@ public sealed class HttpMonitorService(HttpTransport http) : IMonitorService
             ("maxDataAgeSeconds", definition.MaxDataAge.TotalSeconds),
             .. definition.Webhooks.Select(webhook => ("webhook", (object?)webhook)),
         ]);
-        return http.RequestJsonAsync<MonitorStatus>(
-            HttpMethod.Put, MonitorPath(definition.Name) + query, () => CreateYamlContent(definition.Text));
+        return http.SendForBindingAsync<MonitorStatus>(
+            HttpMethod.Put, MonitorPath(definition.Name) + query, () => CreateYamlContent(definition.Text), stop);
     }
 
     public Task<MonitorStatus[]> ListAsync(Caller caller) =>

@@ -26,8 +26,10 @@ public sealed class HttpRegistryService(HttpTransport http) : IRegistryService
         return new TableChunk(hash, response.Length, offset, response.Bytes);
     }
 
-    public Task<PushResponse> PushSnapshotAsync(string instance, SnapshotContent content, Caller caller) =>
-        http.SendJsonAsync<PushResponse>(HttpMethod.Post, $"{InstancePath(instance)}/snapshots", content);
+    public Task<PushResponse> PushSnapshotAsync(
+        string instance, SnapshotContent content, Caller caller, CancellationToken stop = default) =>
+        http.SendForBindingAsync<PushResponse>(
+            HttpMethod.Post, $"{InstancePath(instance)}/snapshots", () => CreateJsonContent(content), stop);
 
     public Task<InstanceStatus[]> ListInstancesAsync(Caller caller) => GetAsync<InstanceStatus[]>(Instances);
 

@@ -67,32 +67,40 @@ public sealed class HttpTransport : IDisposable
     internal Task SendAsync(HttpMethod method, string path) =>
         SendAsync(method, path, null, _ => Task.FromResult(true));
 
+    internal static JsonContent CreateJsonContent(object value) =>
+        JsonContent.Create(value, options: ApiDocuments.Options);
+
     /// <summary>Sends a value as JSON, and reads the response as JSON.</summary>
     internal Task<T> SendJsonAsync<T>(HttpMethod method, string path, object value) =>
-        RequestJsonAsync<T>(method, path, () => JsonContent.Create(value, options: ApiDocuments.Options));
+        RequestJsonAsync<T>(method, path, () => CreateJsonContent(value));
 
-    internal async Task<T> RequestJsonAsync<T>(HttpMethod method, string path, Func<HttpContent>? body = null) =>
-        await SendAsync(method, path, body, async content =>
-            await content.ReadFromJsonAsync<T>(ApiDocuments.Options)
-                ?? throw new JsonException("the response is empty"));
+    internal Task<T> RequestJsonAsync<T>(HttpMethod method, string path, Func<HttpContent>? body = null) =>
+        SendAsync(method, path, body, ReadJsonAsync<T>);
+
+    /// <summary>Sends a campaign or an instance, which the silo may take long to bind, and reads the response as JSON.
+    /// </summary>
+    internal Task<T> SendForBindingAsync<T>(
+        HttpMethod method, string path, Func<HttpContent> body, CancellationToken stop) =>
+        SendAsync(method, path, body, ReadJsonAsync<T>, isBound: true, stop);
 
     internal async Task<T> SendAsync<T>(
-        HttpMethod method, string path, Func<HttpContent>? body, Func<HttpContent, Task<T>> read)
+        HttpMethod method, string path, Func<HttpContent>? body, Func<HttpContent, Task<T>> read, bool isBound = false,
+        CancellationToken stop = default)
     {
         var urlIndex = _currentUrl;
         try
         {
             using var request = new HttpRequestMessage(method, new Uri(_urls[urlIndex], path));
             request.Content = body?.Invoke();
-            var isCampaign = request.Content?.Headers.ContentType?.MediaType == Yaml;
-            if (isCampaign && _urls.Count > 1)
+            using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            timeout.CancelAfter(CallTimeout);
+            if (isBound && _urls.Count > 1)
             {
                 // A frozen silo would otherwise be noticed only after the long timeout, when it is too late to retry.
-                using var limit = new CancellationTokenSource(CallTimeout);
-                using var probe = await _http.GetAsync(new Uri(_urls[urlIndex], "health/live"), limit.Token);
+                using var probe = await _http.GetAsync(new Uri(_urls[urlIndex], "health/live"), timeout.Token);
             }
 
-            using var timeout = new CancellationTokenSource(isCampaign ? BindingTimeout.Value : CallTimeout);
+            timeout.CancelAfter(isBound ? BindingTimeout.Value : CallTimeout);
             using var response = await _http.SendAsync(request, timeout.Token);
             return response.IsSuccessStatusCode
                 ? await read(response.Content)
@@ -106,6 +114,8 @@ public sealed class HttpTransport : IDisposable
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException
             or LostConnectionException { IsBusy: false })
         {
+            stop.ThrowIfCancellationRequested();
+
             // Calls may run concurrently. Only the first one to fail advances the client to the next URL.
             Interlocked.CompareExchange(ref _currentUrl, (urlIndex + 1) % _urls.Count, urlIndex);
             throw e as LostConnectionException ?? new LostConnectionException(
@@ -118,6 +128,9 @@ public sealed class HttpTransport : IDisposable
                 $"{_urls[urlIndex].Authority} does not respond like a ScenarioGrid cluster: {e.Message}");
         }
     }
+
+    private static async Task<T> ReadJsonAsync<T>(HttpContent content) =>
+        await content.ReadFromJsonAsync<T>(ApiDocuments.Options) ?? throw new JsonException("the response is empty");
 
     /// <summary>
     /// Converts an error response to an exception. Transient errors become a <see cref="LostConnectionException"/>.

@@ -67,8 +67,9 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
         }
     }
 
-    public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        _grain.SubmitAsync(submission, caller);
+    public Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default) =>
+        _grain.SubmitAsync(submission, caller, stop);
 
     public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => _grain.WriteTableAsync(chunk, caller);
 

@@ -55,6 +55,21 @@ public sealed class RetryPolicy(
         });
     }
 
+    /// <summary>Makes a call that is safe to repeat, and that the cluster stops if it is cancelled.</summary>
+    internal async Task<T> CallAsync<T>(Func<CancellationToken, Task<T>> call, CancellationToken stop)
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        try
+        {
+            return await CallAsync(() => call(ended.Token));
+        }
+        finally
+        {
+            // The token of all calls ends only the wait. The cluster must learn of it before the connection is closed.
+            await ended.CancelAsync();
+        }
+    }
+
     /// <summary>Makes a call that is safe to repeat.</summary>
     internal async Task<T> CallAsync<T>(Func<Task<T>> call)
     {

@@ -25,8 +25,9 @@ public sealed class RetryingCampaignService(
         init => _retries.MaxRateLimitWait = value;
     }
 
-    public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        _retries.CallAsync(() => inner.SubmitAsync(submission, caller));
+    public Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default) =>
+        _retries.CallAsync(token => inner.SubmitAsync(submission, caller, token), stop);
 
     public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>
         _retries.CallAsync(() => inner.WriteTableAsync(chunk, caller));

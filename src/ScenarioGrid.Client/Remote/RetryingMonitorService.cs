@@ -8,8 +8,9 @@ namespace ScenarioGrid.Client.Remote;
 /// <param name="retries">The rule by which calls are retried.</param>
 public sealed class RetryingMonitorService(IMonitorService inner, RetryPolicy retries) : IMonitorService
 {
-    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller) =>
-        retries.CallAsync(() => inner.AddAsync(definition, caller));
+    public Task<MonitorStatus> AddAsync(
+        MonitorDefinition definition, Caller caller, CancellationToken stop = default) =>
+        retries.CallAsync(token => inner.AddAsync(definition, caller, token), stop);
 
     public Task<MonitorStatus[]> ListAsync(Caller caller) => retries.CallAsync(() => inner.ListAsync(caller));
 

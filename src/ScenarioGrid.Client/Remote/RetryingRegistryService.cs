@@ -14,8 +14,9 @@ public sealed class RetryingRegistryService(IRegistryService inner, RetryPolicy 
     public Task<TableChunk> ReadInstanceTableAsync(string instance, string hash, int offset, Caller caller) =>
         retries.CallAsync(() => inner.ReadInstanceTableAsync(instance, hash, offset, caller));
 
-    public Task<PushResponse> PushSnapshotAsync(string instance, SnapshotContent content, Caller caller) =>
-        retries.CallAsync(() => inner.PushSnapshotAsync(instance, content, caller));
+    public Task<PushResponse> PushSnapshotAsync(
+        string instance, SnapshotContent content, Caller caller, CancellationToken stop = default) =>
+        retries.CallAsync(token => inner.PushSnapshotAsync(instance, content, caller, token), stop);
 
     public Task<InstanceStatus[]> ListInstancesAsync(Caller caller) =>
         retries.CallAsync(() => inner.ListInstancesAsync(caller));

@@ -36,16 +36,7 @@ public static class AttackCoverage
 
         // An attacker uses a chain or a market like any other participant, so these do not make an instance a victim.
         var shared = campaign.Instances.Where(instance => instance.Kind.Family is Family.Markets or Family.Chains);
-        var open = new Stack<string>(attack.Slots.Values.SelectMany(names => names).Except(shared.Select(i => i.Name)));
-        var exposed = new HashSet<string>(StringComparer.Ordinal);
-        while (open.TryPop(out var name))
-        {
-            if (exposed.Add(name))
-            {
-                users[name].ToList().ForEach(open.Push);
-            }
-        }
-
-        return exposed;
+        var targets = attack.Slots.Values.SelectMany(names => names).Except(shared.Select(i => i.Name));
+        return Graph.Reach(targets, name => users[name]);
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
@@ -213,6 +214,7 @@ public sealed record Axis
     /// <summary>Returns the index of the level nearest to a value.</summary>
     public int Nearest(double value)
     {
+        WorkBudget.Check();
         if (value is Quantity.None)
         {
             return Enumerable.Range(0, Levels).MaxBy(Value);
@@ -237,6 +239,7 @@ public sealed record Axis
 
     private Axis AddLevels(Axis member)
     {
+        WorkBudget.Check();
         var factor = member.Factor;
         var listed = ListedLevels?.Select(level => factor * level).ToArray();
         var labels = ExtraLabels.DistinctBy(label => factor * label.Key)

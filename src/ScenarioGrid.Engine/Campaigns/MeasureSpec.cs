@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -71,5 +72,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
 
     /// <summary>Returns the directly measured terms of a sum, or the measure itself if it is not a sum.</summary>
     /// <param name="ownIndex">The index of this measure.</param>
-    public IReadOnlyList<int> GetMeasuredTerms(int ownIndex) => IsSum ? Terms : [ownIndex];
+    public IReadOnlyList<int> GetMeasuredTerms(int ownIndex)
+    {
+        WorkBudget.Check();
+        return IsSum ? Terms : [ownIndex];
+    }
 }

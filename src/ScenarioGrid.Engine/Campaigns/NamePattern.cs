@@ -1,4 +1,5 @@
 using System.IO.Enumeration;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
@@ -25,11 +26,18 @@ public static class NamePattern
     /// <summary>Returns a name with its owner replaced by an instance.</summary>
     public static string WithOwner(string name, string instance) => instance + name[GetOwner(name).Length..];
 
-    internal static string GetOwner(string name) => name.Split('.', 2)[0];
+    internal static string GetOwner(string name)
+    {
+        WorkBudget.Check();
+        return name.Split('.', 2)[0];
+    }
 
     /// <summary>Returns the part of a name after its owner, which may be empty.</summary>
     internal static string GetField(string name) => name.Split('.', 2) is [_, var field] ? field : "";
 
-    internal static bool Matches(string pattern, string text) =>
-        FileSystemName.MatchesSimpleExpression(pattern, text, ignoreCase: false);
+    internal static bool Matches(string pattern, string text)
+    {
+        WorkBudget.Check();
+        return FileSystemName.MatchesSimpleExpression(pattern, text, ignoreCase: false);
+    }
 }

@@ -14,16 +14,7 @@ internal sealed class SharedDepth
 
         // The senders of a router compete for every venue for which the router competes.
         var senders = claims.ToLookup(wire => wire.To.Instance, wire => wire.From.Instance);
-        var pending = new Stack<int>(contested.Select(wire => wire.From.Instance));
-        HashSet<int> claimants = [.. pending];
-        while (pending.TryPop(out var claimant))
-        {
-            foreach (var sender in senders[claimant].Where(claimants.Add))
-            {
-                pending.Push(sender);
-            }
-        }
-
+        var claimants = Graph.Reach(contested.Select(wire => wire.From.Instance), claimant => senders[claimant]);
         Claimants = claimants;
         Relays = claimants.Where(Is<IDepthRelay>).ToHashSet();
         Providers = senders.Where(claimants.Overlaps).Select(provider => provider.Key).ToHashSet();

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 
@@ -38,6 +39,7 @@ internal static class SlotNames
     /// <param name="find">Returns the instance of a name, or null if there is none.</param>
     public static IReadOnlyList<string> Follow(InstanceSpec owner, string slot, Func<string, InstanceSpec?> find)
     {
+        WorkBudget.Check();
         if (owner.Slots.TryGetValue(slot, out var names) || slot != WellKnownNames.Slots.Market)
         {
             return names ?? [];
@@ -80,6 +82,7 @@ internal static class SlotNames
 
     private static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name, int depth)
     {
+        WorkBudget.Check();
         var dot = name.LastIndexOf('.');
         if (dot < 0 || depth > MaxDepth)
         {

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Diagnostics;
+
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The effective timing and severity of an entry, including the effect of the entries it follows.</summary>
@@ -75,6 +77,7 @@ public sealed class StressTimes(IReadOnlyDictionary<string, StressTime> entries)
     /// <exception cref="KeyNotFoundException">No entry has that name.</exception>
     public EffectiveStress Of(string name)
     {
+        WorkBudget.Check();
         var declared = entries[name];
         var preceding = declared.After is null ? new EffectiveStress(0, 1, 1, []) : Of(declared.After);
         var (severity, scale) = declared.IsNested ? (preceding.Severity, preceding.Scale) : (1, 1);

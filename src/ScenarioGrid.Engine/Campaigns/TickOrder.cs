@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -26,7 +27,7 @@ internal sealed class TickOrder
 
         // Prices that depend on each other have no order, so the links of a cycle are ignored.
         var readers = links.ToLookup(l => l.Source, l => l.Reader);
-        links = [.. links.Where(l => !Reaches(readers, l.Reader, l.Source))];
+        links = [.. links.Where(l => !Graph.Reach([l.Reader], source => readers[source]).Contains(l.Source))];
         for (var isSettled = false; !isSettled;)
         {
             isSettled = true;
@@ -67,6 +68,7 @@ internal sealed class TickOrder
         List<TickPhase> phases = [];
         foreach (var (index, step) in steps.Index())
         {
+            WorkBudget.Check();
             if (depth.Claimants.Overlaps(step.Instances))
             {
                 var later = steps.Skip(index + 1).ToList();
@@ -80,21 +82,6 @@ internal sealed class TickOrder
         }
 
         return phases.Where(phase => !phase.Instances.IsEmpty);
-    }
-
-    private static bool Reaches(ILookup<int, int> readers, int start, int target)
-    {
-        HashSet<int> reached = [start];
-        var pending = new Stack<int>(reached);
-        while (pending.TryPop(out var instance))
-        {
-            foreach (var reader in readers[instance].Where(reached.Add))
-            {
-                pending.Push(reader);
-            }
-        }
-
-        return reached.Contains(target);
     }
 
     private Stage GetStage(int instance) => _instances[instance].Kind.Stage;

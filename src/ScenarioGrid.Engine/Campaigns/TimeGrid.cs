@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -281,6 +282,7 @@ public sealed class TimeGrid
     /// <summary>Appends one tick, or its parts if it is too long.</summary>
     private void AppendTick(long position, long units, int depth, Func<double, double, double> getLongestTick)
     {
+        WorkBudget.Check();
         if (units == 1 || Fits(GetLength(units), getLongestTick(GetTime(position), GetTime(position + units))))
         {
             Append(position, units, count: 1);

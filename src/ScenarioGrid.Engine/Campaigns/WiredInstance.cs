@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -29,6 +30,7 @@ internal sealed class WiredInstance(
         var views = new Dictionary<string, WiredInstance>(StringComparer.Ordinal);
         foreach (var instance in instances)
         {
+            WorkBudget.Check();
             views[instance.Name] = new WiredInstance(instance, views, start);
         }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
@@ -68,7 +69,7 @@ public sealed class Wiring
         }
 
         var order = new TickOrder(instances, _inputs);
-        Phases = order.GetPhases(new SharedDepth(instances, _pushes));
+        Phases = _errors.Count > 0 ? [] : order.GetPhases(new SharedDepth(instances, _pushes));
         _inputs = [.. _inputs.Select(w => w with { Delayed = order.IsDelayed(w) })];
         _pushes = [.. _pushes.Select(w => w with { Delayed = order.IsDelayed(w) })];
         var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);
@@ -85,7 +86,7 @@ public sealed class Wiring
 
     public IReadOnlyList<InboxWires> Inboxes { get; }
 
-    /// <summary>The phases of a tick, in order.</summary>
+    /// <summary>The phases of a tick, in order. There are none if the wiring has errors.</summary>
     public IReadOnlyList<TickPhase> Phases { get; }
 
     /// <summary>
@@ -197,6 +198,7 @@ public sealed class Wiring
 
     private void Connect(int instance, int port)
     {
+        WorkBudget.Check();
         var info = _instances[instance].Kind.Ports[port];
         if (info.Kind is not (LaneKind.Input or LaneKind.Push))
         {

@@ -121,16 +121,9 @@ internal sealed class LossTiming
 
         // A rule may have a later loss that still lacks a limit.
         var rules = _wired.Instances.Where(instance => instance.Kind.Program is not null);
-        var open = new Stack<string>(owners.Select(owner => _wired.Instances[owner]).Concat(rules).Select(i => i.Name));
-        var found = new HashSet<string>();
-        while (open.TryPop(out var name))
-        {
-            if (found.Add(name))
-            {
-                StressReach.ListUsed(GetInstance(name).Spec).Concat(actors[name]).ToList().ForEach(open.Push);
-            }
-        }
-
+        var found = Graph.Reach(
+            owners.Select(owner => _wired.Instances[owner]).Concat(rules).Select(instance => instance.Name),
+            name => StressReach.ListUsed(GetInstance(name).Spec).Concat(actors[name]));
         return _instances.Where(instance => _campaign.Limits.Count == 0 || found.Contains(instance.Spec.Name));
     }
 

@@ -23,6 +23,7 @@ public static class Suggestion
     /// <summary>Returns the nearest known name, or null if none is close enough. The first one wins a tie.</summary>
     public static string? FindNearest(string typed, IEnumerable<string> known)
     {
+        WorkBudget.Check();
         if (typed.Length is 0 or > MaxLength)
         {
             return null;

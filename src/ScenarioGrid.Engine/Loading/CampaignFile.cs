@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -77,8 +78,17 @@ public static class CampaignFile
 
         expanded = new ParameterSynonyms(expanded, catalog).Replace(problems);
         var storedText = expanded == map ? text : CampaignAdjustments.Rewrite(text, expanded);
-        return problems.StopAfterManyErrors(
-            () => BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty));
+        try
+        {
+            return problems.StopAfterManyErrors(
+                () => BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty));
+        }
+        catch (StateSizeException state)
+        {
+            var at = IncludedFiles.FindInstances(expanded)!.TryGet(state.Largest, out var largest) ? largest : map;
+            problems.Add(at, "SPEC_SIZE", state.Message);
+            return null;
+        }
     }
 
     private static Campaign? BindMap(

@@ -8,7 +8,8 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The limits on the size of a campaign, which bound the time and memory that loading it takes.</summary>
 /// <remarks>
 /// Much of that work grows with the number of instances times the size of the rest of the campaign, so the limit on
-/// the file alone would allow hours of it. Each limit is checked before the work that it bounds.
+/// the file alone would allow hours of it. Each limit is checked before the work that it bounds. What no count
+/// bounds is left to the <see cref="WorkBudget"/>.
 /// </remarks>
 public static class CampaignSize
 {
@@ -25,6 +26,9 @@ public static class CampaignSize
 
     /// <summary>The most statistics in the result of one configuration.</summary>
     internal const int MaxEstimates = 4_000_000;
+
+    /// <summary>The most terms that sums take over from other sums. Each further sum could double them.</summary>
+    internal const int MaxCopiedTerms = 2_000_000;
 
     /// <summary>The number of checks that rewiring an instance counts as (measured).</summary>
     private const int ChecksPerRewiring = 4;
@@ -99,6 +103,12 @@ public static class CampaignSize
             + $"{campaign.Measures.Count} measures are {estimates} figures, but the maximum is {MaxEstimates}; list "
             + $"the measures to keep under '{StoredMeasures.Key}', or use fewer different statistics");
     }
+
+    /// <summary>Checks the terms of nested sums before they are copied. Returns false after reporting an error.
+    /// </summary>
+    internal static bool CheckCopiedTerms(SpecNode at, long terms, DiagnosticBag problems) =>
+        terms <= MaxCopiedTerms || Reject(at, problems, "the sums within other sums stand for more than "
+            + $"{MaxCopiedTerms} terms in all; write a multiple such as 2 * loss instead of repeating a sum");
 
     private static int CountValues(SpecNode? node) => ScenarioTree.GetChildren(node).Sum(item => 1 + CountValues(item));
 

@@ -34,7 +34,8 @@ public static class CrisisLibrary
 {
     private const string Folder = "ScenarioGrid.Crises/";
 
-    private static readonly Lazy<ImmutableArray<Crisis>> Loaded = new(ReadAll);
+    /// <remarks>This mode does not cache the exception of a request that ends while it reads the files.</remarks>
+    private static readonly Lazy<ImmutableArray<Crisis>> Loaded = new(ReadAll, LazyThreadSafetyMode.PublicationOnly);
 
     /// <summary>All crises, ordered by name.</summary>
     public static IReadOnlyList<Crisis> All => Loaded.Value;

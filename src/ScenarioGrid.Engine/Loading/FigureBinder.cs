@@ -110,10 +110,16 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         }
 
         var plan = new ScenarioPlan(campaign);
-        var cases = campaign.FirstCells.Append(0).Select(cell => new CaseFigures(plan, plan.Cells.Settings(cell)));
+        var cells = campaign.FirstCells.Append(0).Distinct();
+        var cases = cells.Select(cell => new CaseFigures(plan, plan.Cells.Settings(cell))).ToList();
+        if (!cases.TrueForAll(figures => figures.IsValid))
+        {
+            return;
+        }
+
         foreach (var (at, term, remedy) in _firstUses)
         {
-            if (cases.All(figures => figures.IsValid && figures.GetValue(term) is null))
+            if (cases.TrueForAll(figures => figures.GetValue(term) is null))
             {
                 problems.Add(at, "NO_DATA", $"{term.Name} cannot be computed; {remedy}");
             }

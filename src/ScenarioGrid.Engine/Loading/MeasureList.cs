@@ -19,6 +19,7 @@ internal sealed class MeasureList : IReadOnlyList<MeasureSpec>
     {
         foreach (var measure in measures)
         {
+            WorkBudget.Check();
             _byName.TryAdd(measure.Name, Count);
             _byColumn.TryAdd(SafeName.ToColumnName(measure.Name), measure);
             _measures.Add(measure);

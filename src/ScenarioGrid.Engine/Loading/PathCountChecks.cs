@@ -10,17 +10,23 @@ namespace ScenarioGrid.Engine.Loading;
 /// <remarks>Exposures are those of the current configuration, or else the first one, in the base case.</remarks>
 public static class PathCountChecks
 {
-    /// <summary>Returns the fewest paths with which a limit can pass, or infinity if no number is enough.</summary>
-    public static double GetFewestPaths(Campaign campaign, LimitSpec limit) =>
-        GetFewestPaths(campaign, limit, FindWorstPath(campaign, limit));
+    /// <summary>Returns the fewest paths with which all limits can pass, or infinity if no number is enough.</summary>
+    public static double GetFewestPaths(Campaign campaign)
+    {
+        var exposure = CreateExposure(campaign);
+        return campaign.Limits
+            .Select(limit => GetFewestPaths(campaign, limit, FindWorstPath(campaign, limit, exposure)))
+            .DefaultIfEmpty().Max();
+    }
 
     internal static void Warn(Campaign campaign, IReadOnlyList<SpecScalar> lines, DiagnosticBag problems)
     {
         // A line can stand for several limits, and gets at most one warning.
         SpecScalar? warned = null;
+        var exposure = CreateExposure(campaign);
         foreach (var (line, limit) in lines.Zip(campaign.Limits))
         {
-            if (line != warned && FindProblem(campaign, limit) is { } problem)
+            if (line != warned && FindProblem(campaign, limit, FindWorstPath(campaign, limit, exposure)) is { } problem)
             {
                 problems.Warn(line, "PATHS", $"{limit.Text} {problem}");
                 warned = line;
@@ -28,9 +34,8 @@ public static class PathCountChecks
         }
     }
 
-    private static string? FindProblem(Campaign campaign, LimitSpec limit)
+    private static string? FindProblem(Campaign campaign, LimitSpec limit, WorstPath? worst)
     {
-        var worst = FindWorstPath(campaign, limit);
         var needed = GetFewestPaths(campaign, limit, worst);
         if (needed <= campaign.Paths)
         {
@@ -76,19 +81,22 @@ public static class PathCountChecks
             : limit.GetFewestPathsToPass() ?? double.PositiveInfinity;
     }
 
-    private static WorstPath? FindWorstPath(Campaign campaign, LimitSpec limit)
+    /// <summary>Creates the exposures that all limits share, because finding one starts every instance.</summary>
+    private static Lazy<CaseExposure> CreateExposure(Campaign campaign) => new(() =>
     {
-        if (!CaseExposure.AppliesTo(campaign, limit))
-        {
-            return null;
-        }
-
         var plan = new ScenarioPlan(campaign);
         var settings = plan.Cells.Settings(campaign.Current ?? 0);
+        ScenarioFactory.CheckRules(plan, settings);
+        return new CaseExposure(plan, settings);
+    });
+
+    private static WorstPath? FindWorstPath(Campaign campaign, LimitSpec limit, Lazy<CaseExposure> exposure)
+    {
         try
         {
-            ScenarioFactory.CheckRules(plan, settings);
-            return new CaseExposure(plan, settings).FindWorstPath(limit.Measure, limit.AdverseSign);
+            return CaseExposure.AppliesTo(campaign, limit)
+                ? exposure.Value.GetWorstPath(limit.Measure, limit.AdverseSign)
+                : null;
         }
         catch (ScenarioFaultException)
         {

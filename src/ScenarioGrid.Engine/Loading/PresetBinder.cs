@@ -201,6 +201,7 @@ internal sealed class PresetBinder(BoundScenario system, KeyReader keys, ValueRe
 
     private void CheckConstraints(SpecMap map, List<Axis> axes, double[] settings)
     {
+        WorkBudget.Check();
         var assigned = Axis.Assign(axes, settings).Where(a => a.Axis.Target == AxisTarget.Instance);
         foreach (var group in assigned.GroupBy(a => a.Axis.Owner))
         {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Formulas;
 using ScenarioGrid.Engine.Yaml;
@@ -362,18 +363,8 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     }
 
     /// <summary>Returns some names, and all on which their values depend.</summary>
-    private HashSet<string> Trace(IEnumerable<string> names)
-    {
-        var used = new HashSet<string>(names);
-        var open = new Stack<string>(used);
-        while (open.TryPop(out var name))
-        {
-            var uses = _definitions.TryGetValue(name, out var found) && found.Entry.Key == name ? found.Uses : [];
-            uses.Where(used.Add).ToList().ForEach(open.Push);
-        }
-
-        return used;
-    }
+    private HashSet<string> Trace(IEnumerable<string> names) => Graph.Reach(
+        names, name => _definitions.TryGetValue(name, out var found) && found.Entry.Key == name ? found.Uses : []);
 
     /// <summary>Returns the names on which the rule's results depend. Any other is probably a slip.</summary>
     private HashSet<string> FindUsed()

@@ -32,11 +32,12 @@ internal static class RuleChecks
             }
         }
 
+        var dependOnChance = FindChanceDependent(campaign);
         foreach (var (limit, line) in campaign.Limits.Zip(limitLines).Where(pair => !pair.First.IsExact))
         {
             var terms = WorstValues.GetSignedTerms(campaign, limit);
-            var found =
-                terms.Select(term => CheckLimit(campaign, limit, campaign.Measures[term.Term], term.AdverseSign));
+            var found = terms.Select(
+                term => CheckLimit(campaign, limit, campaign.Measures[term.Term], term.AdverseSign, dependOnChance));
             if (found.OfType<string>().FirstOrDefault() is { } problem && !problems.HasErrorAt(line))
             {
                 problems.Add(line, RuleBinder.Code, problem);
@@ -85,7 +86,8 @@ internal static class RuleChecks
     }
 
     /// <summary>Refuses a limit that would escape the checks which only a declared loss gets.</summary>
-    private static string? CheckLimit(Campaign campaign, LimitSpec limit, MeasureSpec measure, int adverseSign)
+    private static string? CheckLimit(
+        Campaign campaign, LimitSpec limit, MeasureSpec measure, int adverseSign, HashSet<string> dependOnChance)
     {
         var rule = campaign.Instances[measure.Instance];
         if (measure.Port.IsLoss || rule.Kind.Program is null)
@@ -104,27 +106,29 @@ internal static class RuleChecks
                 $"the final value of {name} can hide a worse one; limit its min, max or mean, or make it a loss",
             var port when port.Aggregation == bestMoment =>
                 $"{name} is measured at its best moment; measure it as {(adverseSign > 0 ? "max" : "min")}",
-            _ when missesRareEvents && DependsOnChance(campaign, rule) =>
+            _ when missesRareEvents && dependOnChance.Contains(rule.Name) =>
                 $"the {limit.Statistic} of {name} can miss a rare event; limit a percentile, or make it a loss",
             _ => null,
         };
     }
 
-    /// <summary>Returns true if a rule, or one that affects it however indirectly, draws random numbers.</summary>
+    /// <summary>Returns the rules that draw random numbers, and all instances that they affect however indirectly.
+    /// </summary>
     /// <remarks>Noise counts too, because a threshold turns it into a rare event.</remarks>
-    private static bool DependsOnChance(Campaign campaign, InstanceSpec rule)
+    private static HashSet<string> FindChanceDependent(Campaign campaign)
     {
-        List<InstanceSpec> sources = [rule];
-        for (var next = 0; next < sources.Count; next++)
-        {
-            sources.AddRange([.. campaign.Instances.Where(other => Affects(other, sources[next])).Except(sources)]);
-        }
-
-        return sources.Exists(source => source.Kind.Program?.Draws > 0);
+        var targets = campaign.Instances.SelectMany(ListEffects).ToLookup(edge => edge.Source, edge => edge.Target);
+        var random = campaign.Instances.Where(instance => instance.Kind.Program?.Draws > 0);
+        return Graph.Reach(random.Select(rule => rule.Name), name => targets[name]);
     }
 
-    private static bool Affects(InstanceSpec source, InstanceSpec target) =>
-        target.Slots.Values.Any(names => names.Contains(source.Name))
-        || target.Kind.Program?.Reads.Any(link => link.Instance == source.Name) == true
-        || source.Kind.Program?.Driven.Any(link => link.Instance == target.Name) == true;
+    /// <summary>Returns the effects on an instance of those that it uses, and its effects on those that it drives.
+    /// </summary>
+    private static IEnumerable<(string Source, string Target)> ListEffects(InstanceSpec instance)
+    {
+        // The slots of a rule name all instances that it reads.
+        var used = instance.Slots.Values.SelectMany(names => names);
+        var driven = instance.Kind.Program?.Driven.Select(link => link.Instance) ?? [];
+        return used.Select(name => (name, instance.Name)).Concat(driven.Select(name => (instance.Name, name)));
+    }
 }

@@ -77,6 +77,7 @@ internal static class StoredMeasures
     /// </summary>
     private static bool IsNeeded(Campaign campaign, MeasureSpec measure)
     {
+        WorkBudget.Check();
         var kind = campaign.Instances[measure.Instance].Kind;
         var port = measure.Port;
         var isLoss = port.HasExposure || port.Property.IsDefined(typeof(BorneByAttribute), inherit: true);

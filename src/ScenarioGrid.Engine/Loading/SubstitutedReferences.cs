@@ -99,19 +99,8 @@ internal sealed class SubstitutedReferences
             used = used == replaced ? by : used;
         }
 
-        HashSet<string> reached = [];
-        var pending = new Stack<string>([user]);
-        while (pending.TryPop(out var name))
-        {
-            if (reached.Add(name) && SlotNames.Find(instances, name) is { } instance)
-            {
-                foreach (var next in instance.Slots.Values.SelectMany(names => names))
-                {
-                    pending.Push(next);
-                }
-            }
-        }
-
-        return reached.Contains(used);
+        IEnumerable<string> ListUsed(string name) =>
+            SlotNames.Find(instances, name)?.Slots.Values.SelectMany(names => names) ?? [];
+        return Graph.Reach([user], ListUsed).Contains(used);
     }
 }

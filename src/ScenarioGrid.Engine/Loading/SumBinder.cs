@@ -30,6 +30,8 @@ internal sealed class SumBinder(
     /// <summary>True while costs are read. Their terms name their cases, and other sums exist in every case.</summary>
     private bool _readsCosts;
 
+    private long _copiedTerms;
+
     /// <summary>Names of sums that have errors. References to them are not reported again.</summary>
     public IReadOnlySet<string> InvalidNames => _invalidNames;
 
@@ -252,9 +254,12 @@ internal sealed class SumBinder(
             return null;
         }
 
-        return all[measure] is { IsSum: true } sum
-            ? WithPriceUnit(Scale(name, sum, factor))
-            : WithPriceUnit(new Term(name, all[measure].Port.Unit, [(measure, factor)], []));
+        if (all[measure] is not { IsSum: true } sum)
+        {
+            return WithPriceUnit(new Term(name, all[measure].Port.Unit, [(measure, factor)], []));
+        }
+
+        return CanCopy(at, sum) ? WithPriceUnit(Scale(name, sum, factor)) : null;
 
         Term? WithPriceUnit(Term term)
         {
@@ -266,6 +271,12 @@ internal sealed class SumBinder(
 
             return isUsdPrice ? term with { Unit = Usd.Info } : term;
         }
+    }
+
+    private bool CanCopy(SpecScalar at, MeasureSpec sum)
+    {
+        _copiedTerms += sum.Terms.Count + sum.PricedParameters.Count + sum.FigureTerms.Count;
+        return CampaignSize.CheckCopiedTerms(at, _copiedTerms, keys.Problems);
     }
 
     private int? FindInCase(SpecScalar at, string name, string text)

@@ -44,16 +44,8 @@ internal static class UnusedStressChecks
             .Select(measure => campaign.Measures[measure].Instance).ToHashSet();
         var roots = campaign.Instances.Where((instance, index) => judged.Contains(index) || !ServesOthers(instance));
         var slots = campaign.Instances.ToLookup(instance => instance.Name, instance => instance.Slots.Values);
-        var open = new Stack<string>(roots.Select(instance => instance.Name));
-        var used = new HashSet<string>(StringComparer.Ordinal);
-        while (open.TryPop(out var name))
-        {
-            if (used.Add(name))
-            {
-                slots[name].SelectMany(lists => lists).SelectMany(targets => targets).ToList().ForEach(open.Push);
-            }
-        }
-
-        return used;
+        return Graph.Reach(
+            roots.Select(instance => instance.Name),
+            name => slots[name].SelectMany(lists => lists).SelectMany(targets => targets));
     }
 }

@@ -149,6 +149,7 @@ internal sealed class WiringChecks(
             .ToDictionary(g => g.Key, g => g.ToArray());
         for (var found = true; found;)
         {
+            WorkBudget.Check();
             var sourced = forwarded.Where(p => p.Value.Any(s => !forwarded.ContainsKey((s, p.Key.Name)))).ToArray();
             Array.ForEach(sourced, p => forwarded.Remove(p.Key));
             found = sourced.Length > 0;
@@ -169,6 +170,7 @@ internal sealed class WiringChecks(
     /// <summary>Follows successors from a start node, and returns the cycle that it eventually enters.</summary>
     private static List<int> FollowToCycle(int start, Func<int, int> next)
     {
+        WorkBudget.Check();
         var path = new List<int>();
         for (var at = start; !path.Contains(at); at = next(at))
         {
@@ -275,6 +277,7 @@ internal sealed class WiringChecks(
 
     private static List<string>? FindCycle(string start, Dictionary<string, string[]> pushes)
     {
+        WorkBudget.Check();
         var cameFrom = new Dictionary<string, string>(StringComparer.Ordinal);
         var open = new Queue<string>([start]);
         while (open.TryDequeue(out var name))

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -135,7 +136,7 @@ public sealed class CellRunner
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
                 HandleFault(_plan.Block is null ? Locate(fault).Message : fault.Message);
             }
-            catch (Exception exception) when (exception is not OutOfMemoryException)
+            catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
             {
                 // An exception in a component would recur on a retry, so it fails the cell like any other fault.
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
@@ -281,7 +282,7 @@ public sealed class CellRunner
         {
             return located;
         }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
         {
             return fault;
         }

@@ -13,13 +13,18 @@ internal static class InitialState
     /// <summary>Starts a component on one vector of paths.</summary>
     /// <param name="system">The instance to start, followed by all that it reaches through slots.</param>
     /// <param name="correlations">The correlations of the campaign, which may name other markets too.</param>
+    /// <param name="grid">The time grid, or null for a day of blocks.</param>
     /// <returns>The component, or null if the instances do not fit their slots or reject their inputs.</returns>
-    public static Component? Start(IReadOnlyList<InstanceSpec> system, IReadOnlyList<CorrelationSpec> correlations)
+    public static Component? Start(
+        IReadOnlyList<InstanceSpec> system, IReadOnlyList<CorrelationSpec> correlations, TimeGrid? grid = null)
     {
         var names = system.Select(spec => spec.Name).ToHashSet();
         var pairs = correlations.Where(pair => names.Contains(pair.First) && names.Contains(pair.Second));
-        var campaign = CreateCampaign(system) with { Correlations = [.. pairs] };
-        var plan = new ScenarioPlan(campaign, Vec.MaxWidth) { HasProvisionalGrid = true };
+        var campaign = CreateCampaign(system, grid ?? TimeGrid.Uniform(TickSeconds, TicksPerDay));
+        var plan = new ScenarioPlan(campaign with { Correlations = [.. pairs] }, Vec.MaxWidth)
+        {
+            HasProvisionalGrid = true,
+        };
         if (plan.WiringVariants.Declared.Errors.Count > 0)
         {
             return null;
@@ -38,7 +43,7 @@ internal static class InitialState
         return instances.First(instance => instance.Name == system[0].Name).Component;
     }
 
-    private static Campaign CreateCampaign(IReadOnlyList<InstanceSpec> system)
+    private static Campaign CreateCampaign(IReadOnlyList<InstanceSpec> system, TimeGrid grid)
     {
         var scheduled = system.Select(spec => spec with { Time = spec.Kind.IsAttack ? new StressTime(At: 0) : null });
         var ordered = scheduled.OrderBy(spec => spec.Kind.Stage).ThenBy(spec => spec.Name, StringComparer.Ordinal);
@@ -48,7 +53,7 @@ internal static class InitialState
             Catalog = new ComponentCatalog(),
             Seed = 0,
             Paths = Vec.MaxWidth,
-            Grid = TimeGrid.Uniform(TickSeconds, TicksPerDay),
+            Grid = grid,
             Instances = [.. ordered],
             Shocks = [],
             Sweep = Sweep.None,

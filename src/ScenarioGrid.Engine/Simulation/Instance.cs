@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.Numerics;
@@ -67,6 +68,7 @@ public sealed class Instance
     /// <summary>Creates the component with the given parameter values. Its lanes have no memory yet.</summary>
     public void Create(double[] values, double onset, PriceSeries? series, ReadOnlySpan<int> listCounts)
     {
+        WorkBudget.Check();
         Component = Kind.Create(values);
         ParameterValues = values;
         if (Component is Attack attack)
@@ -114,6 +116,9 @@ public sealed class Instance
         _memory = other._memory;
     }
 
+    /// <summary>Returns the bytes of lane memory that <see cref="Attach"/> needs for a number of paths.</summary>
+    internal long CountBytes(int paths) => _allLanes.Sum(lane => (long)lane.Rows) * paths * sizeof(double);
+
     /// <summary>Allocates lane memory for a block with the given number of paths.</summary>
     public void Attach(int paths)
     {
@@ -151,7 +156,11 @@ public sealed class Instance
     /// <summary>
     /// Lets the component compute initial values that are not constants. It may be called repeatedly.
     /// </summary>
-    public void Start(in Tick tick) => Component.Start(tick);
+    public void Start(in Tick tick)
+    {
+        WorkBudget.Check();
+        Component.Start(tick);
+    }
 
     /// <summary>Returns the lanes of the port with this name.</summary>
     public Lane[] Port(string name) => Kind.IndexOfPort(name) is >= 0 and var port

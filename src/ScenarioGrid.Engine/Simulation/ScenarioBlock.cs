@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
@@ -201,6 +202,7 @@ public sealed class ScenarioBlock
 
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
         {
+            WorkBudget.Check();
             StepAll(TicksDone);
             CheckFinite(_instances);
         }

@@ -57,6 +57,14 @@ public static class ScenarioFactory
     /// </summary>
     public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int paddedPaths)
     {
+        CreateComponents(plan, settings, instances, paddedPaths);
+        StateSizeException.ThrowIfTooLarge(instances);
+        Array.ForEach(instances, instance => instance.Attach(paddedPaths));
+    }
+
+    /// <summary>Creates the components of a cell. Their lanes then have their rows, but no memory.</summary>
+    internal static void CreateComponents(ScenarioPlan plan, double[] settings, Instance[] instances, int paddedPaths)
+    {
         var times = plan.GetSchedule(settings);
         var probed = plan.Probed?.Take();
         for (var i = 0; i < instances.Length; i++)
@@ -94,7 +102,5 @@ public static class ScenarioFactory
         {
             LaneAt(lane).UseRowCountOf(LaneAt(template));
         }
-
-        Array.ForEach(instances, instance => instance.Attach(paddedPaths));
     }
 }

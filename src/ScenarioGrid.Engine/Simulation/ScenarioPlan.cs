@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
@@ -191,6 +192,7 @@ public sealed class ScenarioPlan
     /// <summary>Returns the parameter values of an instance in a cell.</summary>
     public double[] GetParameterValues(int instance, double[] settings)
     {
+        WorkBudget.Check();
         var spec = Campaign.Instances[instance];
         var values = spec.Values;
         foreach (var (position, axis) in _membersByOwner?[spec.Name] ?? _members)
@@ -278,6 +280,7 @@ public sealed class ScenarioPlan
     {
         ArgumentNullException.ThrowIfNull(spec);
         ArgumentNullException.ThrowIfNull(settings);
+        WorkBudget.Check();
         var values = (double[])spec.Values.Clone();
         foreach (var (position, axis) in _membersByOwner?[spec.Name] ?? _members)
         {

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -50,6 +51,7 @@ public sealed class WiringVariants
     /// </summary>
     public string ResolveInstance(string name, double[] settings)
     {
+        WorkBudget.Check();
         var instance = name.Contains('.', StringComparison.Ordinal)
             ? SlotNames.Find(ResolveSlots(settings), name)?.Name ?? name
             : name;

@@ -81,8 +81,8 @@ public static class WorkerMemory
             settings = plan.Cells.Settings(0);
         }
 
-        ScenarioFactory.Bind(plan, settings, instances, Vec.MaxWidth);
-        return instances.Sum(i => i.Bytes) / Vec.MaxWidth * plan.GetPaddedPathCount(0) * plan.Campaign.NamedCases.Count;
+        ScenarioFactory.CreateComponents(plan, settings, instances, Vec.MaxWidth);
+        return instances.Sum(i => i.CountBytes(plan.GetPaddedPathCount(0))) * plan.Campaign.NamedCases.Count;
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -103,7 +104,7 @@ internal sealed class ComponentNeeds
             Read(instances, plan.WiringVariants.ResolveSlots(settings));
             return true;
         }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
         {
             // Such settings cannot be simulated. If a cell has them, the run reports the error for that cell.
             return false;

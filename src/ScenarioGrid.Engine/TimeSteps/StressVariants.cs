@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Engine.TimeSteps;
@@ -86,7 +87,7 @@ internal sealed class StressVariants(ScenarioPlan plan, SettingValues values)
 
             return new ShockProfile(created, timing, _horizon);
         }
-        catch (Exception exception) when (exception is not OutOfMemoryException)
+        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
         {
             // A defective plug-in fails again when it is simulated, and the run reports the error for that cell.
             return null;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.TimeSteps;
@@ -70,6 +71,7 @@ internal sealed class StressWindows
     /// <summary>Adds the windows of a shock.</summary>
     public void Add(ShockVariant shock)
     {
+        WorkBudget.Check();
         var profile = shock.Profile;
         var onsets = shock.Onsets with { Latest = shock.Onsets.Latest + shock.BreakpointSpread };
         foreach (var jump in profile.FindJumps())

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
 
@@ -22,6 +23,7 @@ public sealed class SpecMap : SpecNode
     /// <summary>Gets the value of a key, using ordinal comparison.</summary>
     public bool TryGet(string key, [NotNullWhen(true)] out SpecNode? value)
     {
+        WorkBudget.Check();
         value = _byKey.GetValueOrDefault(key)?.Value;
         return value is not null;
     }

@@ -68,7 +68,7 @@ public sealed class SpecReader
         {
             return null;
         }
-        catch (Exception e) when (e is not OutOfMemoryException)
+        catch (Exception e) when (e is not (OutOfMemoryException or WorkCancelledException))
         {
             // A tab after a quote that is never closed is part of the text, and not the cause of the error.
             var error = e as YamlException;
@@ -145,6 +145,7 @@ public sealed class SpecReader
 
     private SpecNode ReadNode(ParsingEvent node, SpecNode? parent, string segment)
     {
+        WorkBudget.Check();
         RejectAnchorsAndTags(node);
         var (line, column) = GetLocation(node.Start);
         if (++_nodes > MaxNodes)

@@ -32,7 +32,8 @@ internal sealed class CampaignService(
 
     private readonly CampaignIds _ids = new(campaigns);
 
-    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
+    public async Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default)
     {
         RequireRole(caller, Role.Submitter);
         CheckStore();
@@ -41,7 +42,7 @@ internal sealed class CampaignService(
             $"blockPaths is {submission.BlockPaths}; it must be {ScenarioPlan.BlockSizeRule}");
         CheckName(submission.Id);
         Task<SubmitResponse> SubmitAsync() => AcceptAsync(submission, caller);
-        return await (queue?.RunRequestAsync(caller.Name, SubmitAsync) ?? SubmitAsync());
+        return await (queue?.RunRequestAsync(caller.Name, SubmitAsync, stop) ?? SubmitAsync());
     }
 
     public async Task<int> WriteTableAsync(TableChunk chunk, Caller caller)

@@ -5,14 +5,18 @@ using ScenarioGrid.Grains.Contracts;
 namespace ScenarioGrid.Grains.Gateway;
 
 /// <inheritdoc cref="ICampaignServiceGrain"/>
-/// <remarks>Each client is served by the silo that it is connected to, so no other silo can block it.</remarks>
-[StatelessWorker]
+/// <remarks>
+/// Each client is served by the silo that it is connected to, so no other silo can block it. Like the other service
+/// grains, it has one activation per silo, because Orleans may deliver the cancellation of a call to any of several.
+/// </remarks>
+[StatelessWorker(1)]
 [Reentrant]
 [GrainType("campaign-service")]
 internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICampaignServiceGrain
 {
-    public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
-        service.SubmitAsync(submission, caller);
+    public Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default) =>
+        service.SubmitAsync(submission, caller, stop);
 
     public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) => service.WriteTableAsync(chunk, caller);
 

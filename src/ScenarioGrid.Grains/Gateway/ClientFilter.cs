@@ -16,6 +16,9 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     /// <summary>The Orleans system target from which clients read the list of grain types.</summary>
     private const string Manifest = "Orleans.Runtime.IClusterManifestSystemTarget";
 
+    /// <summary>The Orleans grain extension through which a client cancels a call, such as a submission.</summary>
+    private const string Cancellation = "Orleans.Runtime.IGrainCallCancellationExtension";
+
     private static readonly HashSet<Type?> Services =
     [
         typeof(ICampaignServiceGrain), typeof(ICampaignService),
@@ -38,7 +41,10 @@ public sealed class ClientFilter : IIncomingGrainCallFilter
     /// <param name="contract">The interface that declares the method.</param>
     public static bool MayCall(GrainId? source, GrainId target, Type? contract) =>
         source is not { } caller || !IsExternalClient(caller)
-        || (target.IsSystemTarget() ? contract?.FullName == Manifest : Services.Contains(contract));
+        || (target.IsSystemTarget() ? contract?.FullName == Manifest : IsForClients(contract));
+
+    private static bool IsForClients(Type? contract) =>
+        Services.Contains(contract) || contract?.FullName == Cancellation;
 
     private static bool IsExternalClient(GrainId caller) =>
         caller.IsClient() && !caller.Key.ToString()!.StartsWith(HostedClient, StringComparison.Ordinal);

@@ -5,13 +5,14 @@ using ScenarioGrid.Client.Monitoring;
 namespace ScenarioGrid.Grains.Gateway;
 
 /// <inheritdoc cref="IMonitorServiceGrain"/>
-[StatelessWorker]
+[StatelessWorker(1)]
 [Reentrant]
 [GrainType("monitor-service")]
 internal sealed class MonitorServiceGrain(IMonitorService service) : Grain, IMonitorServiceGrain
 {
-    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller) =>
-        service.AddAsync(definition, caller);
+    public Task<MonitorStatus> AddAsync(
+        MonitorDefinition definition, Caller caller, CancellationToken stop = default) =>
+        service.AddAsync(definition, caller, stop);
 
     public Task<MonitorStatus[]> ListAsync(Caller caller) => service.ListAsync(caller);
 

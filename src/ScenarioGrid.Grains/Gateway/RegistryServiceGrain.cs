@@ -5,7 +5,7 @@ using ScenarioGrid.Client.Monitoring;
 namespace ScenarioGrid.Grains.Gateway;
 
 /// <inheritdoc cref="IRegistryServiceGrain"/>
-[StatelessWorker]
+[StatelessWorker(1)]
 [Reentrant]
 [GrainType("registry-service")]
 internal sealed class RegistryServiceGrain(IRegistryService service) : Grain, IRegistryServiceGrain
@@ -16,8 +16,9 @@ internal sealed class RegistryServiceGrain(IRegistryService service) : Grain, IR
     public Task<TableChunk> ReadInstanceTableAsync(string instance, string hash, int offset, Caller caller) =>
         service.ReadInstanceTableAsync(instance, hash, offset, caller);
 
-    public Task<PushResponse> PushSnapshotAsync(string instance, SnapshotContent content, Caller caller) =>
-        service.PushSnapshotAsync(instance, content, caller);
+    public Task<PushResponse> PushSnapshotAsync(
+        string instance, SnapshotContent content, Caller caller, CancellationToken stop = default) =>
+        service.PushSnapshotAsync(instance, content, caller, stop);
 
     public Task<InstanceStatus[]> ListInstancesAsync(Caller caller) => service.ListInstancesAsync(caller);
 

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 
@@ -14,7 +15,7 @@ namespace ScenarioGrid.Grains.Gateway;
 /// </remarks>
 internal sealed class StrandedCampaigns(
     ICampaignService service, CampaignRepository campaigns, ClusterView cluster, LocalSilo host, TimeProvider time,
-    ILogger<StrandedCampaigns> log) : BackgroundService
+    ILogger<StrandedCampaigns> log, RequestQueue? queue = null) : BackgroundService
 {
     /// <summary>The time for which a silo of a campaign's engine may still return, as it does in a rollback.</summary>
     public static readonly TimeSpan GracePeriod = TimeSpan.FromMinutes(10);
@@ -98,8 +99,10 @@ internal sealed class StrandedCampaigns(
         {
             if (!stranded.IsOfMonitor && !isOfSearch)
             {
+                // The campaign was accepted before, so it is loaded without a timeout.
                 var owner = new Caller(stranded.Owner, Role.Submitter);
-                var successor = await service.SubmitAsync(submission with { Id = null }, owner);
+                Task<SubmitResponse> SubmitAsync() => service.SubmitAsync(submission with { Id = null }, owner);
+                var successor = await (queue?.RunAsync(owner.Name, SubmitAsync) ?? SubmitAsync());
                 outcome = $"it was submitted again for engine {host.Engine} as {successor.Campaign}";
             }
         }

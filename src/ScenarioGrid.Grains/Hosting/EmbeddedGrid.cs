@@ -4,6 +4,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.JobStore;
@@ -84,6 +85,10 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         {
             builder.Services.AddSingleton(run);
         }
+
+        // The only user is the one who has started the run, and can stop it.
+        builder.Services.AddSingleton(
+            new RequestQueue { Timeout = Timeout.InfiniteTimeSpan, MaxStateBytes = long.MaxValue });
 
         // A sweep whose packed results exceed the memory is then refused, instead of ending without any.
         builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System)

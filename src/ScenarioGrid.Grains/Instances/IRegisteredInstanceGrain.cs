@@ -1,5 +1,6 @@
 using Orleans.CodeGeneration;
 using Orleans.Concurrency;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 
 namespace ScenarioGrid.Grains.Instances;
@@ -11,7 +12,8 @@ namespace ScenarioGrid.Grains.Instances;
 internal interface IRegisteredInstanceGrain : IGrainWithStringKey
 {
     [Alias("Push")]
-    Task<PushResponse> PushAsync(SnapshotContent content);
+    [ResponseTimeout(BindingTimeout.Text)]
+    Task<PushResponse> PushAsync(SnapshotContent content, CancellationToken stop = default);
 
     /// <summary>Returns the status, or null if the instance is not registered.</summary>
     [Alias("Status")]

@@ -134,7 +134,7 @@ internal abstract partial class RegisteredInstanceGrain
                 await WriteTableAsync(table, snapshot.Tables);
             }
 
-            await FinishAsync(started, error: null, state => StoreAsync(state, snapshot.Content));
+            await FinishAsync(started, error: null, state => StoreAsync(state, snapshot.Content, stop));
         }
         catch (Exception) when (stop.IsCancellationRequested)
         {

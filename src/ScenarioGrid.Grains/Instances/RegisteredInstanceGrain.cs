@@ -46,7 +46,8 @@ internal abstract partial class RegisteredInstanceGrain(
 
     private DateTimeOffset Now => context.Time.GetUtcNow();
 
-    public Task<PushResponse> PushAsync(SnapshotContent content) => LockAsync(state => StoreAsync(state, content));
+    public Task<PushResponse> PushAsync(SnapshotContent content, CancellationToken stop = default) =>
+        LockAsync(state => StoreAsync(state, content, stop));
 
     public async Task<InstanceStatus?> GetStatusAsync() =>
         await ReadAsync() is { Kind: not null } state ? GetStatus(state) : null;
@@ -202,7 +203,8 @@ internal abstract partial class RegisteredInstanceGrain(
     /// <summary>Stores a snapshot, and returns when it is durable.</summary>
     /// <param name="state">The stored state, or a changed one that is written together with the snapshot.</param>
     /// <param name="content">The snapshot.</param>
-    private async Task<PushResponse> StoreAsync(InstanceState state, SnapshotContent content)
+    /// <param name="stop">Cancels the binding of the snapshot, before anything is written.</param>
+    private async Task<PushResponse> StoreAsync(InstanceState state, SnapshotContent content, CancellationToken stop)
     {
         var kind = SnapshotRules.Check(content, context.Catalog, Now).Name;
         CheckKind(state, kind);
@@ -213,7 +215,7 @@ internal abstract partial class RegisteredInstanceGrain(
         var hash = SnapshotRules.ComputeHash(content);
         var repeated = VersionHistory.FindRepeated(state, content, hash, Key.Name);
         state = repeated is null
-            ? await AddVersionAsync(state, kind, content, hash)
+            ? await AddVersionAsync(state, kind, content, hash, stop)
             : VersionHistory.Confirm(state, repeated, content);
         if (!ReferenceEquals(state, await ReadAsync()))
         {
@@ -227,10 +229,11 @@ internal abstract partial class RegisteredInstanceGrain(
     }
 
     private async Task<InstanceState> AddVersionAsync(
-        InstanceState state, string kind, SnapshotContent content, string hash)
+        InstanceState state, string kind, SnapshotContent content, string hash, CancellationToken stop)
     {
         var tables = await Tables.ReadAsync(TableReferences.Find(content.Definition));
-        var body = await context.Queue.ComputeAsync(Key.Owner, () => CreateBody(content, tables));
+        var body = await context.Queue.RunWithinBudgetAsync(
+            Key.Owner, () => Task.FromResult(CreateBody(content, tables)), stop);
         state = await RegisterAsync(state, kind);
         var remaining = (await EvictAsync(await ReadAsync(), body.Bytes.Length, tables)).Versions;
         await Tables.WriteAsync(body);

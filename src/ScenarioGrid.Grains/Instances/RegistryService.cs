@@ -43,11 +43,12 @@ internal sealed class RegistryService(IGrainFactory grains, RegistryContext cont
         return await new InstanceTables(grains, key).ReadChunkAsync(hash!, offset);
     }
 
-    public async Task<PushResponse> PushSnapshotAsync(string instance, SnapshotContent content, Caller caller)
+    public async Task<PushResponse> PushSnapshotAsync(
+        string instance, SnapshotContent content, Caller caller, CancellationToken stop = default)
     {
         var key = await ParseForChangeAsync(instance, caller);
         var kind = SnapshotRules.Check(content, context.Catalog, context.Time.GetUtcNow());
-        return await (await GetForKindAsync(key, kind)).PushAsync(content);
+        return await (await GetForKindAsync(key, kind)).PushAsync(content, stop);
     }
 
     public async Task<InstanceStatus[]> ListInstancesAsync(Caller caller)

@@ -88,7 +88,8 @@ internal sealed class CampaignRuns(
         var cluster = Connect(monitor);
         if (await cluster.Client.FindAsync(run.Id) is not { } status)
         {
-            return await SubmitAsync(cluster, monitor, run);
+            // New snapshots can make the campaign slower to load than it was when the monitor was added.
+            return await queue.RunWithinBudgetAsync(monitor.Owner, () => SubmitAsync(cluster, monitor, run));
         }
 
         if (status.HasEnded && await VerifyAsync(monitor, run) is { } failure)

@@ -22,12 +22,14 @@ internal sealed class MonitorService(
 
     private static readonly TimeSpan MaxDuration = TimeSpan.FromDays(366);
 
-    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller) => GuardAsync(() =>
-    {
-        RequireSubmitter(caller);
-        Validate(definition, services.Options);
-        return queue.RunRequestAsync(caller.Name, () => CreateAsync(definition, caller));
-    });
+    public Task<MonitorStatus> AddAsync(
+        MonitorDefinition definition, Caller caller, CancellationToken stop = default) =>
+        GuardAsync(() =>
+        {
+            RequireSubmitter(caller);
+            Validate(definition, services.Options);
+            return queue.RunRequestAsync(caller.Name, () => CreateAsync(definition, caller), stop);
+        });
 
     public Task<MonitorStatus[]> ListAsync(Caller caller) => GuardAsync<MonitorStatus[]>(async () =>
     {
@@ -118,7 +120,7 @@ internal sealed class MonitorService(
         {
             return await operation();
         }
-        catch (Exception e) when (e is not GridException)
+        catch (Exception e) when (e is not (GridException or OperationCanceledException))
         {
             throw new GridException(
                 GridErrorCode.StoreDown, $"the monitor or its storage is unavailable ({e.GetType().Name})");

@@ -91,7 +91,8 @@ internal static class CampaignRoutes
             FollowUp = followUp,
             WantsMap = map,
         };
-        var submitted = service.SubmitAsync(await ResolveAsync(http, service, submission), http.Caller());
+        submission = await ResolveAsync(http, service, submission);
+        var submitted = service.SubmitAsync(submission, http.Caller(), http.RequestAborted);
         await audit.LogSubmissionAsync(http, body, submitted);
         var response = await submitted;
         return Results.Accepted(

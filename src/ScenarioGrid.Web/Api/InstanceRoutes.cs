@@ -48,7 +48,7 @@ internal static class InstanceRoutes
                 + "An empty body only asks for the next offset.");
         group.MapPost("{id}/snapshots", PushAsync).ProducesErrors(400, 409, 413).WithName("pushSnapshot")
             .WithSummary("Stores a snapshot, and registers the instance if it is new.")
-            .RequireRateLimiting(RequestLimits.Submit).AcceptsJson<SnapshotContent>();
+            .RunInQueue().RequireRateLimiting(RequestLimits.Submit).AcceptsJson<SnapshotContent>();
         group.MapPut("{id}/schedule", SetScheduleAsync).ProducesErrors(400, 409, 413).WithName("setRefreshSchedule")
             .WithSummary("Sets the refresh schedule. The endpoint is a name that the operator configured, not a URL.")
             .RequireRateLimiting(RequestLimits.Submit).AcceptsJson<RefreshSchedule>();
@@ -107,7 +107,7 @@ internal static class InstanceRoutes
     {
         var content = await JsonBody.ReadAsync<SnapshotContent>(http);
         JsonBody.RejectNull(content.Warnings, "warnings");
-        var pushed = service.PushSnapshotAsync(id, content, http.Caller());
+        var pushed = service.PushSnapshotAsync(id, content, http.Caller(), http.RequestAborted);
         await audit.LogPushAsync(http, id, pushed);
         return await pushed;
     }

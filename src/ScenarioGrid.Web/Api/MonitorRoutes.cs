@@ -71,7 +71,7 @@ internal static class MonitorRoutes
                 ?? MonitorDefinition.DefaultMaxDataAge,
             Webhooks = webhook,
         };
-        var status = service.AddAsync(definition, http.Caller());
+        var status = service.AddAsync(definition, http.Caller(), http.RequestAborted);
         await audit.LogMonitorAdditionAsync(http, definition, body, status);
         return await status;
     }

@@ -9,6 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -44,12 +45,17 @@ internal static class EditorRoutes
             var campaign = await BindAsync(cache, http, await CampaignRoutes.ReadBodyAsync(http), problems);
             return Results.Text(Describe(campaign, problems, FindFiles(http)), "application/json");
         }).RunInQueue();
-        app.MapPost("/what-if/time", async (HttpContext http, CancellationToken _) =>
+        app.MapPost("/what-if/time", async (HttpContext http, CancellationToken stop) =>
         {
             // There is no estimate for a cluster, because the time depends on its other campaigns.
-            var text = await CampaignRoutes.ReadBodyAsync(http);
-            var campaign = cache.Source.IsCluster ? null : await BindAsync(cache, http, text, new DiagnosticBag());
-            return Results.Text(campaign is null ? "" : EstimateRunTime(campaign));
+            if (cache.Source.IsCluster)
+            {
+                return Results.Text("");
+            }
+
+            // An estimate takes seconds, so it does not share the turns of the user's checks.
+            var queue = http.RequestServices.GetRequiredService<RequestQueue>();
+            return Results.Text(await queue.RunRequestAsync("the editor", () => EstimateTimeAsync(cache, http), stop));
         });
         if (app.ServiceProvider.GetService<EditorFiles>() is { } files)
         {
@@ -78,7 +84,7 @@ internal static class EditorRoutes
             return Results.NoContent();
         });
         app.MapPost("/what-if/starter", async (CancellationToken cancellationToken) =>
-            Results.Text(await files.CreateCampaignAsync(cancellationToken)));
+            Results.Text(await files.CreateCampaignAsync(cancellationToken))).RunInQueue();
         app.MapDelete("/what-if/files/{name}", (string name) =>
         {
             files.Remove(name);
@@ -165,9 +171,21 @@ internal static class EditorRoutes
         text = problem.Message,
     };
 
-    /// <summary>Estimates the run time of a valid campaign on this machine.</summary>
-    private static string EstimateRunTime(Campaign campaign)
+    /// <summary>Estimates the run time of a valid campaign on this machine, unless it has too little memory.</summary>
+    private static async Task<string> EstimateTimeAsync(RunCache cache, HttpContext http)
     {
+        var text = await CampaignRoutes.ReadBodyAsync(http);
+        if (await BindAsync(cache, http, text, new DiagnosticBag()) is not { } campaign)
+        {
+            return "";
+        }
+
+        var memory = WorkerMemory.GetBudget(Environment.ProcessorCount);
+        if (WorkerMemory.CheckBudget(new ScenarioPlan(campaign), memory) is { } problem)
+        {
+            return problem;
+        }
+
         var seconds = RunForecast.Measure(campaign).GetSeconds(Environment.ProcessorCount);
         return $"It takes about {Figures.Format(Math.Max(1, Math.Round(seconds)), Second.Info)} on this machine.";
     }

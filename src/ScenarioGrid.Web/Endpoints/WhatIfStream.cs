@@ -61,6 +61,10 @@ internal static class WhatIfStream
             // The missing last event shows a client that is still connected that the answer is incomplete.
             http.Abort();
         }
+        catch (WorkCancelledException)
+        {
+            await WriteProblemAsync(http, new GridException(GridErrorCode.Timeout, BindingTimeout.Detail));
+        }
     }
 
     /// <summary>Records a what-if in the audit log, and yields its rows while the caller's token is valid.</summary>

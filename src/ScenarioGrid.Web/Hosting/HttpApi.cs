@@ -60,8 +60,8 @@ public static class HttpApi
         services.AddRateLimiter(o => RequestLimits.Configure(o, limits));
         services.AddRequestTimeouts(options =>
         {
-            options.DefaultPolicy = CreateTimeout(limits.RequestTimeout);
-            options.AddPolicy(RequestLimits.Binding, CreateTimeout(limits.BindingTimeout));
+            options.DefaultPolicy = CreateTimeout(limits.RequestTimeout, GridFault.TimeoutDetail);
+            options.AddPolicy(RequestLimits.Binding, CreateTimeout(limits.BindingTimeout, BindingTimeout.Detail));
         });
         services.AddOpenTelemetry().WithMetrics(m => m.AddPrometheusExporter());
         OpenApi.AddDocument(services);
@@ -132,10 +132,10 @@ public static class HttpApi
         kestrel.Listen(http.Address, http.Port, o => o.Protocols = HttpProtocols.Http1);
     }
 
-    private static RequestTimeoutPolicy CreateTimeout(TimeSpan timeout) => new()
+    private static RequestTimeoutPolicy CreateTimeout(TimeSpan timeout, string detail) => new()
     {
         Timeout = timeout,
-        WriteTimeoutResponse = http => HttpProblem.WriteAsync(http, GridErrorCode.Timeout, GridFault.TimeoutDetail),
+        WriteTimeoutResponse = http => HttpProblem.WriteAsync(http, GridErrorCode.Timeout, detail),
     };
 
     private static AcceptedTokens CreateAccess(IServiceProvider services)

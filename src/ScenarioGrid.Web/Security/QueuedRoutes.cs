@@ -10,6 +10,7 @@ internal static class QueuedRoutes
 {
     /// <summary>Runs a route in the caller's <see cref="RequestQueue"/>. A refused request's body is not read.
     /// </summary>
+    /// <remarks>Its computation ends when the client leaves or the request times out.</remarks>
     public static RouteHandlerBuilder RunInQueue(this RouteHandlerBuilder route)
     {
         route.WithRequestTimeout(RequestLimits.Binding);

@@ -31,10 +31,15 @@ internal sealed class FakeCampaignService : ICampaignService
     /// <summary>Runs after a campaign was retried; may complete it again.</summary>
     public Action<FakeCampaign> OnRetry { get; set; } = _ => { };
 
+    /// <summary>The token of the latest submission.</summary>
+    public CancellationToken SubmissionStop { get; private set; }
+
     public FakeCampaign this[string id] => Campaigns[id];
 
-    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
+    public async Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default)
     {
+        SubmissionStop = stop;
         await RecordCallAsync(nameof(SubmitAsync));
         var id = submission.Id ?? "small-01";
         var isNew = Campaigns.TryAdd(id, OnSubmit(submission));

@@ -101,6 +101,20 @@ public class RetryingCampaignServiceTests
     }
 
     [Fact]
+    public async Task Cancelling_all_calls_cancels_a_submission_on_the_cluster()
+    {
+        using var stop = new CancellationTokenSource();
+        var cluster = new FakeCampaignService { BeforeCall = _ => new TaskCompletionSource().Task };
+        var service = new RetryingCampaignService(cluster, "here", Short, TimeProvider.System, _ => { }, stop.Token);
+        var submission = service.SubmitAsync(new CampaignSubmission("", BlockPaths: 64), Caller.Local);
+
+        await stop.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => submission);
+        Assert.True(cluster.SubmissionStop.IsCancellationRequested);
+    }
+
+    [Fact]
     public async Task A_closed_port_is_a_lost_connection()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);

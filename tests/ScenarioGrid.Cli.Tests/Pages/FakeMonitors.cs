@@ -80,7 +80,8 @@ internal sealed class FakeMonitors : IMonitorService
         return Task.FromResult(new MonitorHistoryPage(entries, next));
     }
 
-    public Task<MonitorStatus> AddAsync(MonitorDefinition definition, Caller caller) =>
+    public Task<MonitorStatus> AddAsync(
+        MonitorDefinition definition, Caller caller, CancellationToken stop = default) =>
         throw new NotSupportedException();
 
     public Task<MonitorStatus> PauseAsync(string monitor, Caller caller) => throw new NotSupportedException();

@@ -78,7 +78,8 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
     public Task<TableChunk> ReadInstanceTableAsync(string instance, string hash, int offset, Caller caller) =>
         throw new NotSupportedException();
 
-    public Task<PushResponse> PushSnapshotAsync(string instance, SnapshotContent content, Caller caller) =>
+    public Task<PushResponse> PushSnapshotAsync(
+        string instance, SnapshotContent content, Caller caller, CancellationToken stop = default) =>
         throw new NotSupportedException();
 
     public Task<InstanceStatus> SetRefreshAsync(string instance, RefreshSchedule? schedule, Caller caller) =>

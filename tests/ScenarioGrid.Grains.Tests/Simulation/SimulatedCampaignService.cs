@@ -9,7 +9,8 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
 {
     private EventLoop Loop => simulation.Loop;
 
-    public Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller) =>
+    public Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default) =>
         Call(service => service.SubmitAsync(submission, caller));
 
     public Task<int> WriteTableAsync(TableChunk chunk, Caller caller) =>

@@ -84,6 +84,7 @@ public sealed class RuleCaseTests
     [InlineData("threshold-on-noise", "can miss a rare event")]
     [InlineData("event-in-another-rule", "can miss a rare event")]
     [InlineData("event-through-a-market", "can miss a rare event")]
+    [InlineData("chance-through-a-router", "can miss a rare event")]
     [InlineData("misspelt-state", "costs (did you mean 'cost'?)")]
     public void A_slip_that_would_hide_a_loss_is_refused(string name, string message) =>
         Assert.Contains(message, RuleCampaigns.GetError(Read(name)).Message, StringComparison.Ordinal);

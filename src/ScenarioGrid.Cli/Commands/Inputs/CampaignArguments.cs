@@ -103,7 +103,7 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
     public void SuggestEnoughPaths(ParseResult parsed, Campaign campaign)
     {
         if (campaign.Warnings.Any(warning => warning.Code == "PATHS")
-            && campaign.Limits.Max(limit => PathCountChecks.GetFewestPaths(campaign, limit))
+            && PathCountChecks.GetFewestPaths(campaign)
                 is <= RequiredSampleSize.MaxPaths and var fewest)
         {
             var paths = (int)fewest;

@@ -96,7 +96,7 @@ internal static class MonitorCommand
             }
 
             var definition = settings with { Name = parsed.GetValue(name) ?? campaign.Name, Text = template.Text };
-            var status = await connection.Monitors.AddAsync(definition, connection.Caller);
+            var status = await connection.Monitors.AddAsync(definition, connection.Caller, stop);
             shared.Print(parsed, status, terminal => MonitorPrinter.PrintStatus(status, terminal));
             MonitoringArguments.WarnIfStopped(connection);
             Terminal.WriteError($"next: scenariogrid monitor show {status.Name}");

@@ -78,6 +78,7 @@ public sealed class ValueReader(DiagnosticBag problems)
     /// <summary>Reads a quantity with one of the suffixes of its unit, and converts it to base units.</summary>
     public double? ReadQuantity(SpecScalar scalar, string key, UnitInfo unit, out UnitSuffix suffix)
     {
+        WorkBudget.Check();
         suffix = new UnitSuffix("", 1);
         var parsed = QuantityText.Parse(key, scalar.Text, AllSymbols);
         if (parsed.Error is { } fault && fault.Code == NumberText.BadFormat.Code)

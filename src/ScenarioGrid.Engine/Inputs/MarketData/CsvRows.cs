@@ -32,6 +32,7 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
         var hasBegun = false;
         for (var number = 1; ReadLine(reader, buffer, number) is { } line; number++)
         {
+            WorkBudget.Check();
             if (string.IsNullOrWhiteSpace(line) || (!hasBegun && !TryBegin(line)))
             {
                 continue;

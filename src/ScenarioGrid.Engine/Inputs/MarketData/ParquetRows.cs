@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.Decoding;
 
 namespace ScenarioGrid.Engine.Inputs.MarketData;
@@ -40,6 +41,7 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
                 .ToArray();
             foreach (var row in Enumerable.Range(0, (int)rowCount))
             {
+                WorkBudget.Check();
                 number++;
                 yield return new SourceRow(number, fields.Count, column => columns[column].Value(row));
             }

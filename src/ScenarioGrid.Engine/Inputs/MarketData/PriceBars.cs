@@ -36,33 +36,38 @@ public sealed class PriceBars
     /// <summary>The largest ratio of the prices in a bar. It is assumed, and leaves room for a flash crash.</summary>
     private const double MaxRangeRatio = 500_000;
 
+    private static readonly Comparer<PriceBar> ByTime =
+        Comparer<PriceBar>.Create((one, other) => one.Time.CompareTo(other.Time));
+
     private readonly string _rowName;
+    private readonly List<PriceBar> _rows;
 
     /// <summary>Validates rows, sorts them by time, and moves slightly irregular times onto the usual step.</summary>
     /// <param name="file">The file's name for messages.</param>
     /// <param name="rowName">The word for a row in messages: "line" or "row".</param>
-    /// <param name="rows">The rows in any order. A row that repeats another with equal prices is dropped.</param>
+    /// <param name="rows">The rows in any order. A row that repeats another with equal prices is dropped. The list is
+    /// changed and kept, because a copy of millions of rows would double the memory.</param>
     /// <param name="hasRange">Whether highs and lows are known.</param>
     /// <param name="isStampedAtEnd">Whether the given times are the ends of the bars.</param>
     /// <exception cref="PriceFileException">There are too few rows, a price is invalid, a time has two prices, or
     /// the bars differ in length.</exception>
-    public PriceBars(
-        string file, string rowName, IReadOnlyList<PriceBar> rows, bool hasRange, bool isStampedAtEnd = false)
+    public PriceBars(string file, string rowName, List<PriceBar> rows, bool hasRange, bool isStampedAtEnd = false)
     {
         ArgumentNullException.ThrowIfNull(rows);
         File = file;
         HasRange = hasRange;
         IsStampedAtEnd = isStampedAtEnd;
         _rowName = rowName;
-        var sorted = rows.DistinctBy(row => row with { Row = 0 }).OrderBy(row => row.Time).ToArray();
-        if (sorted.Length < MinRows)
+        _rows = rows;
+        SortWithoutRepeats(rows);
+        if (rows.Count < MinRows)
         {
-            throw new PriceFileException($"{file}: {sorted.Length} rows; a series needs at least {MinRows}");
+            throw new PriceFileException($"{file}: {rows.Count} rows; a series needs at least {MinRows}");
         }
 
-        Array.ForEach(sorted, CheckPrices);
-        CheckDistinctTimes(sorted);
-        var grid = BarGrid.Fit(Array.ConvertAll(sorted, row => row.Time));
+        rows.ForEach(CheckPrices);
+        CheckDistinctTimes();
+        var grid = BarGrid.Fit([.. rows.Select(row => row.Time)]);
         Step = grid.Step;
         if (Step is not (>= SeriesTable.MinBarSeconds and <= SeriesTable.MaxBarSeconds))
         {
@@ -70,19 +75,18 @@ public sealed class PriceBars
                 $"{file}: bars of {Step} s; they must be between 1 s and one year long"));
         }
 
-        Warnings = Snap(sorted, grid, shift: isStampedAtEnd ? -Step : 0);
-        CheckDistinctTimes(sorted);
-        Rows = sorted;
+        Warnings = Snap(rows, grid, shift: isStampedAtEnd ? -Step : 0);
+        CheckDistinctTimes();
     }
 
-    private PriceBars(PriceBars whole, PriceBar[] rows)
+    private PriceBars(PriceBars whole, List<PriceBar> rows)
     {
         File = whole.File;
         HasRange = whole.HasRange;
         IsStampedAtEnd = whole.IsStampedAtEnd;
         Step = whole.Step;
         Warnings = whole.Warnings;
-        Rows = rows;
+        _rows = rows;
         _rowName = whole._rowName;
     }
 
@@ -90,7 +94,7 @@ public sealed class PriceBars
     public string File { get; }
 
     /// <summary>The rows in order of time.</summary>
-    public IReadOnlyList<PriceBar> Rows { get; }
+    public IReadOnlyList<PriceBar> Rows => _rows;
 
     /// <summary>Whether highs and lows are known.</summary>
     public bool HasRange { get; }
@@ -179,9 +183,12 @@ public sealed class PriceBars
         return (own, others);
     }
 
-    /// <summary>Returns the rows between two times, both inclusive.</summary>
+    /// <summary>Returns true if a row has a time.</summary>
+    internal bool HasTime(double time) => FindRow(time) >= 0;
+
+    /// <summary>Returns the rows from one time to another, both inclusive. Both must be times of rows.</summary>
     internal PriceBars Slice(double first, double last) =>
-        new(this, [.. Rows.Where(row => row.Time >= first && row.Time <= last)]);
+        first == Rows[0].Time && last == Rows[^1].Time ? this : new(this, _rows[FindRow(first)..(FindRow(last) + 1)]);
 
     /// <summary>Checks that another file has bars of the same length.</summary>
     internal void CheckSameStep(PriceBars other)
@@ -220,6 +227,27 @@ public sealed class PriceBars
         }
     }
 
+    /// <summary>Sorts rows by time, and keeps the first of consecutive rows that have the same time and prices.
+    /// </summary>
+    private static void SortWithoutRepeats(List<PriceBar> rows)
+    {
+        rows.Sort((one, other) => (one.Time, one.Row).CompareTo((other.Time, other.Row)));
+        var kept = 0;
+        for (var i = 0; i < rows.Count; i++)
+        {
+            if (kept == 0 || rows[i] with { Row = rows[kept - 1].Row } != rows[kept - 1])
+            {
+                rows[kept] = rows[i];
+                kept++;
+            }
+        }
+
+        rows.RemoveRange(kept, rows.Count - kept);
+    }
+
+    /// <summary>Returns the index of the row that has a time, or a negative number.</summary>
+    private int FindRow(double time) => _rows.BinarySearch(default(PriceBar) with { Time = time }, ByTime);
+
     /// <summary>Returns the number of steps from the previous row to a row: 1 if no bar is missing.</summary>
     private long BarsBefore(int row) => (long)Math.Round((Rows[row].Time - Rows[row - 1].Time) / Step);
 
@@ -233,11 +261,11 @@ public sealed class PriceBars
 
     /// <summary>Moves the times onto the grid and then by a shift. Returns a warning if a time was off the grid.
     /// </summary>
-    private string[] Snap(PriceBar[] rows, BarGrid grid, double shift)
+    private string[] Snap(List<PriceBar> rows, BarGrid grid, double shift)
     {
         var moved = 0;
         var maxDistance = 0.0;
-        for (var i = 0; i < rows.Length; i++)
+        for (var i = 0; i < rows.Count; i++)
         {
             var nearest = grid.Nearest(rows[i].Time);
             var distance = Math.Round(Math.Abs(rows[i].Time - nearest), 3);
@@ -257,14 +285,14 @@ public sealed class PriceBars
             : [$"{File}: {moved} times were moved by up to {maxDistance} s onto regular bars of {Step} s"];
     }
 
-    private void CheckDistinctTimes(PriceBar[] sorted)
+    private void CheckDistinctTimes()
     {
-        for (var i = 1; i < sorted.Length; i++)
+        for (var i = 1; i < _rows.Count; i++)
         {
-            if (sorted[i].Time == sorted[i - 1].Time)
+            if (_rows[i].Time == _rows[i - 1].Time)
             {
                 throw Error(
-                    sorted[i], $"the bar of {FormatTime(sorted[i].Time)} is also in {_rowName} {sorted[i - 1].Row}; "
+                    _rows[i], $"the bar of {FormatTime(_rows[i].Time)} is also in {_rowName} {_rows[i - 1].Row}; "
                     + "remove one of the rows");
             }
         }

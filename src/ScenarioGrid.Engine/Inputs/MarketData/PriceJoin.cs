@@ -26,11 +26,11 @@ public sealed class PriceJoin
     /// <exception cref="PriceFileException">The bars differ in length, or too few times are common.</exception>
     public PriceJoin(IReadOnlyList<PriceBars> files)
     {
-        var common = files[0].Rows.Select(row => row.Time).ToHashSet();
+        var common = files[0].Rows.Select(row => row.Time).ToList();
         foreach (var file in files.Skip(1))
         {
             files[0].CheckSameStep(file);
-            common.IntersectWith(file.Rows.Select(row => row.Time));
+            common.RemoveAll(time => !file.HasTime(time));
             if (common.Count < PriceBars.MinRows)
             {
                 throw new PriceFileException($"{file.File} ({DescribePeriod(file)}) has {common.Count} times in "
@@ -39,9 +39,7 @@ public sealed class PriceJoin
             }
         }
 
-        var first = common.Min();
-        var last = common.Max();
-        Files = [.. files.Select(file => file.Slice(first, last))];
+        Files = [.. files.Select(file => file.Slice(common[0], common[^1]))];
         Warnings = [.. files.Zip(Files, DescribeDroppedRows)];
     }
 

@@ -61,7 +61,7 @@ internal sealed class PriceReader
 
         if (_columns.IsOrderUnknown)
         {
-            bars = OrderPrices(bars);
+            OrderPrices(bars);
         }
 
         var isStampedAtEnd = _options.IsStampedAtEnd ?? false;
@@ -169,15 +169,21 @@ internal sealed class PriceReader
 
     /// <summary>Applies the only order of columns in which every open and close lies between its low and high.
     /// </summary>
-    private List<PriceBar> OrderPrices(List<PriceBar> bars)
+    private void OrderPrices(List<PriceBar> bars)
     {
         var fitting = PriceOrders.Where(order => bars.TrueForAll(bar => Reorder(bar, order).IsWithinRange)).ToList();
         var isDecided = fitting.Count > 0 && fitting.Skip(1)
             .All(order => bars.TrueForAll(bar => Reorder(bar, order) == Reorder(bar, fitting[0])));
-        return isDecided
-            ? bars.ConvertAll(bar => Reorder(bar, fitting[0]))
-            : throw new PriceFileException($"{_file}: it has no header, and the prices do not show which column is "
+        if (!isDecided)
+        {
+            throw new PriceFileException($"{_file}: it has no header, and the prices do not show which column is "
                 + "which; give column numbers with the options open, high, low and close, or close alone");
+        }
+
+        for (var i = 0; i < bars.Count; i++)
+        {
+            bars[i] = Reorder(bars[i], fitting[0]);
+        }
     }
 
     private static PriceBar Reorder(PriceBar bar, int[] order)

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Inputs.Reduction;
@@ -114,6 +115,7 @@ internal sealed class AccountClustering
 
         while (queue.Count + single.Count < rows && queue.TryDequeue(out var worst, out _))
         {
+            WorkBudget.Check();
             Split(worst).ForEach(Add);
         }
 

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Grains.Tests;
 
 namespace ScenarioGrid.Hosting.Tests.Client.Security;
 
@@ -107,6 +109,89 @@ public sealed class RequestQueueTests
         }
 
         Assert.Equal(42, await _queue.ComputeAsync("ann", () => ReadAsync().GetAwaiter().GetResult()));
+    }
+
+    [Fact]
+    public async Task Work_that_a_request_leaves_behind_ends_with_its_client()
+    {
+        using var client = new CancellationTokenSource();
+        var stored = new TaskCompletionSource();
+        var submission = await _queue.RunRequestAsync(
+            "ann",
+            () => Task.FromResult(_queue.RunRequestAsync("ann", async () =>
+            {
+                await stored.Task;
+                return await CheckBudgetAsync();
+            })),
+            client.Token);
+
+        await client.CancelAsync();
+        stored.SetResult();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => submission);
+    }
+
+    [Fact]
+    public async Task A_request_that_has_ended_stops_neither_accepted_work_nor_the_tasks_that_it_started()
+    {
+        using var client = new CancellationTokenSource();
+
+        var started = await _queue.RunRequestAsync(
+            "ann",
+            () =>
+            {
+                client.Cancel();
+                Task<int> SubmitAgainAsync() => _queue.RunRequestAsync("ann", CheckBudgetAsync);
+                return Task.FromResult(new[] { _queue.RunAsync("ann", SubmitAgainAsync), Task.Run(CheckBudgetAsync) });
+            },
+            client.Token);
+
+        Assert.All(await Task.WhenAll(started), answer => Assert.Equal(42, answer));
+    }
+
+    [Fact]
+    public async Task The_time_for_which_a_request_awaits_something_does_not_count()
+    {
+        var time = new ManualTime();
+        var queue = new RequestQueue { Time = time };
+        var simulated = new TaskCompletionSource();
+        var stream = queue.RunRequestAsync("ann", async () =>
+        {
+            await simulated.Task;
+            return await CheckBudgetAsync();
+        });
+        await queue.RunRequestAsync("ann", AnswerAsync);
+
+        time.Advance(10 * queue.Timeout);
+        simulated.SetResult();
+
+        Assert.Equal(42, await stream);
+    }
+
+    [Fact]
+    public async Task A_thread_that_ignores_its_timeout_is_overdue_until_it_ends()
+    {
+        var time = new ManualTime();
+        var queue = new RequestQueue { Time = time };
+        using var work = new BlockedWork();
+        var request = queue.RunRequestAsync("ann", work.RunAsync);
+        await work.Started;
+
+        time.Advance(queue.Timeout);
+        var atTimeout = queue.OverdueThreads;
+        time.Advance(TimeSpan.FromMinutes(1));
+        var later = queue.OverdueThreads;
+        work.Release();
+        await request;
+        var afterwards = await queue.RunRequestAsync("ann", () => Task.FromResult(queue.OverdueThreads));
+
+        Assert.Equal((0, 1, 0), (atTimeout, later, afterwards));
+    }
+
+    private static Task<int> CheckBudgetAsync()
+    {
+        WorkBudget.Check();
+        return AnswerAsync();
     }
 
     private static Task<int> AnswerAsync() => Task.FromResult(42);

@@ -41,7 +41,8 @@ public sealed class FakeCampaignService : ICampaignService
         set => Volatile.Write(ref _done, value);
     }
 
-    public async Task<SubmitResponse> SubmitAsync(CampaignSubmission submission, Caller caller)
+    public async Task<SubmitResponse> SubmitAsync(
+        CampaignSubmission submission, Caller caller, CancellationToken stop = default)
     {
         _submitting.TrySetResult();
         await BeginCallAsync();

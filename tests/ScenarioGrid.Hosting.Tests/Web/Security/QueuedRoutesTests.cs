@@ -17,6 +17,7 @@ public sealed class QueuedRoutesTests
     [InlineData("POST", "/api/v1/what-if")]
     [InlineData("POST", "/api/v1/campaigns")]
     [InlineData("PUT", "/api/v1/monitors/lender")]
+    [InlineData("POST", "/api/v1/instances/pool/snapshots")]
     public async Task A_route_that_binds_a_campaign_is_refused_while_the_callers_queue_is_full(
         string method, string path)
     {

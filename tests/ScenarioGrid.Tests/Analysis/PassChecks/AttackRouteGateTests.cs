@@ -81,7 +81,8 @@ public sealed class AttackRouteGateTests
     {
         var campaign = Create(SoundOwner, stress, "bridge.expectedLoss.mean < 1M USD, bridge.stolen.mean < 1M USD");
 
-        var paths = campaign.Limits.Select(limit => PathCountChecks.GetFewestPaths(campaign, limit)).ToList();
+        var paths = campaign.Limits
+            .Select(limit => PathCountChecks.GetFewestPaths(campaign with { Limits = [limit] })).ToList();
 
         Assert.Equal(isBounded, paths[0] == paths[1]);
     }

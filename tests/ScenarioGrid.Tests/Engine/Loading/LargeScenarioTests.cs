@@ -39,6 +39,10 @@ public sealed class LargeScenarioTests
         ["levels"] = (() => $"{Repeat(Feed, 997)}sweep: {{pool.fee: [{Repeat("#e-2 bps, ", 1001)}]}}", "1001 checks"),
         ["presets"] = (
             () => $"{Repeat(Feed, 997)}presets:\n{Repeat("  p#: {pool.fee: 1 bps}\n", 1001)}", "1001 presets"),
+        ["nested sums"] = (
+            () => "measures:\n  s0: pool.volume\n"
+                + string.Concat(Enumerable.Range(0, 60).Select(i => $"  s{i + 1}: s{i} + s{i}\n")),
+            "2000000 terms"),
         ["members"] = (() => Repeat(Feed, 1000) + ShareWithFeeds(41), "40000 names"),
         ["patterns"] = (() => Repeat(Feed, 2000) + Repeat("    \"*-#\": {}\n", 1000), "2000000 comparisons"),
     };

@@ -29,7 +29,7 @@ public sealed class CaseExposureTests
     {
         var campaign = Create(limit);
 
-        Assert.Equal(paths, PathCountChecks.GetFewestPaths(campaign, campaign.Limits[0]));
+        Assert.Equal(paths, PathCountChecks.GetFewestPaths(campaign));
         Assert.Equal(paths > campaign.Paths, campaign.Warnings.Any(warning => warning.Code == "PATHS"));
     }
 

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Engine.Statistics;
 
@@ -84,6 +85,33 @@ public class PriceBarsTests
             GetError(bars, Bars("b.csv", 60, Closes, start: 180)));
     }
 
+
+    [Fact]
+    public void A_repeated_row_is_dropped_wherever_it_stands_and_one_with_another_price_is_rejected()
+    {
+        static PriceBar Row(int line, int minute, double close) => new(line, 60 * minute, close, close, close, close);
+        List<PriceBar> rows = [Row(1, 2, 102), Row(2, 0, 100), Row(3, 1, 101), Row(4, 2, 102), Row(5, 0, 100)];
+
+        var bars = new PriceBars("a.csv", "line", [.. rows], hasRange: false);
+        var error = Assert.Throws<PriceFileException>(
+            () => new PriceBars("a.csv", "line", [.. rows, Row(6, 2, 103)], hasRange: false));
+
+        Assert.Equal([2, 3, 1], bars.Rows.Select(row => row.Row));
+        Assert.Matches("^a.csv: line 6: .* also in line 1;", error.Message);
+    }
+
+    [Fact]
+    public void Checking_and_joining_bars_takes_less_memory_than_a_copy_of_them()
+    {
+        const int Count = 50_000;
+        List<PriceBar> rows = [.. Enumerable.Range(0, Count).Select(i => new PriceBar(i, 60 * i, 9, 9, 9, 9))];
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var join = new PriceJoin([new PriceBars("a.csv", "line", rows, hasRange: true)]);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, Count * Unsafe.SizeOf<PriceBar>());
+        Assert.Equal(Count, join.Files[0].Rows.Count);
+    }
 
     private static string GetError(PriceBars first, PriceBars second) =>
         Assert.Throws<PriceFileException>(() => first.CommonReturns(second, overGaps: false)).Message;
