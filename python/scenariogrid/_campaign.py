@@ -28,6 +28,28 @@ class Run:
     folder: Path
     report: dict[str, Any] = field(repr=False)
 
+    @classmethod
+    def open(
+        cls,
+        run: str | os.PathLike[str],
+        *,
+        runs: str | os.PathLike[str] = "runs",
+        cluster: str | None = None,
+        tool: str | os.PathLike[str] | Sequence[str] | None = None,
+    ) -> "Run":
+        """Opens what a run of any release has stored. Nothing is computed.
+
+        :param run: The path of its folder, or its complete id.
+        :param runs: The folder that contains the run, or into which it is fetched.
+        :param cluster: The address of the cluster that has the run.
+        :param tool: As for ``Campaign``.
+        """
+        name = os.fspath(run)
+        options = ["--runs", os.fspath(runs), *([] if cluster is None else ["--cluster", cluster])]
+        report = call([*find_command(tool), "show", name, *options])
+        folder = Path(name) if os.path.dirname(name) else Path(runs, name)
+        return cls(folder.absolute(), report)
+
     @property
     def status(self) -> str:
         """The verdict of the run. Only "pass" means that the limits hold."""

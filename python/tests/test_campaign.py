@@ -46,6 +46,7 @@ def test_a_what_if_equals_the_run_and_a_failing_verdict_is_a_result(campaign, tm
 
     assert run.status == "fail"
     assert (run.folder / "report.html").exists()
+    assert sg.Run.open(run.folder) == sg.Run.open(run.folder.name, runs=tmp_path) == run
     assert run.configurations["price"][0] == campaign.what_if([{}], measures=["feed.price.mean"])["value"][0]
 
 

@@ -1,6 +1,9 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -12,6 +15,8 @@ namespace ScenarioGrid.Analysis;
 public sealed class CampaignResult
 {
     private readonly Dictionary<long, CellResult> _resultByCell;
+    private readonly Campaign? _campaign;
+    private readonly DecisionEvidence? _evidence;
 
     /// <summary>Analyses a completed campaign.</summary>
     /// <param name="decision">The decision, to which every result has been added.</param>
@@ -24,21 +29,65 @@ public sealed class CampaignResult
         IEnumerable<CellResult>? swept = null)
     {
         var state = decision.GetState(evidence);
-        Campaign = state.Campaign;
+        _campaign = state.Campaign;
         Grid = state.Grid;
         Results = [.. state.Results.UnionBy(swept ?? [], result => result.Cell).OrderBy(result => result.Cell)];
         _resultByCell = Results.ToDictionary(result => result.Cell);
-        Evidence = evidence;
+        _evidence = evidence;
         Frontier = decision.ComputeFrontier(state);
         Assessment = decision.Assess(evidence, isFinished: true, disputedCells);
         ResultHash = resultHash;
     }
 
+    /// <summary>Restores the result of a campaign of another version from its record. Nothing is judged again.
+    /// </summary>
+    /// <param name="columns">The meaning of the values in the results.</param>
+    /// <param name="results">The results, in cell order.</param>
+    /// <param name="assessment">The stored verdict of the run.</param>
+    /// <param name="reasons">The stored verdicts of its cells. Any other cell counts as not checked.</param>
+    /// <param name="choice">The stored recommendation, or null.</param>
+    /// <param name="resultHash">The hash of the sweep's results.</param>
+    public CampaignResult(
+        RunColumns columns, IReadOnlyList<CellResult> results, RunAssessment assessment,
+        IReadOnlyDictionary<long, StatusReason> reasons, (long Cell, DecisionReason Reason)? choice, string resultHash)
+    {
+        EvaluatedCell Restore(CellResult result) => new(
+            result.Cell, Grid.Settings(result.Cell), columns.GetBaseCriteria(result)[..columns.Objectives.Count], [])
+        {
+            Name = columns.GetCellName(result.Cell),
+        };
+
+        Columns = columns;
+        Grid = columns.Grid;
+        Results = results;
+        ResultHash = resultHash;
+        _resultByCell = results.ToDictionary(result => result.Cell);
+        var cells = results.Where(result => result.Error is null).Select(Restore).ToList();
+        var chosen = cells.Find(cell => cell.Index == choice?.Cell);
+        var recommendation = chosen is null ? null : new Recommendation(chosen, choice!.Value.Reason);
+        Frontier = new([], cells, [], [], recommendation, [], [.. results.Where(result => result.Error is not null)]);
+        var stored = cells.Select(
+            cell => (cell.Index, Reason: reasons.GetValueOrDefault(cell.Index, StatusReason.NotChecked)));
+        Assessment = assessment with
+        {
+            Verdicts = stored.ToDictionary(cell => cell.Index, cell => new CellVerdict(cell.Reason, cell.Reason)),
+        };
+    }
+
     /// <summary>The simulations after the sweep, such as attackers' best tactics and the effects of defaults.</summary>
-    public DecisionEvidence Evidence { get; }
+    /// <exception cref="InvalidOperationException">Another version has computed the campaign.</exception>
+    public DecisionEvidence Evidence => _evidence ?? throw CreateVersionError();
 
     /// <summary>The campaign that was run, including any cells that the decision added.</summary>
-    public Campaign Campaign { get; }
+    /// <exception cref="InvalidOperationException">Another version has computed the campaign.</exception>
+    public Campaign Campaign => _campaign ?? throw CreateVersionError();
+
+    /// <summary>The names and units of the values in the results.</summary>
+    public RunColumns Columns
+    {
+        get => field ??= RunColumns.From(Campaign);
+        private init;
+    }
 
     /// <summary>The configurations of the campaign, by cell number.</summary>
     public CellGrid Grid { get; }
@@ -65,11 +114,11 @@ public sealed class CampaignResult
     {
         ArgumentOutOfRangeException.ThrowIfNegative(cell);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(cell, Grid.Count);
-        var (measure, statistic) = Find(name);
+        var index = Find(name);
         var result = _resultByCell.GetValueOrDefault(cell) ?? throw new InvalidOperationException(
             $"Cell {cell} is not on the shortlist. Read all results of the campaign from its cluster.");
         return result.Error is null
-            ? result.At(measure, statistic, Campaign.Statistics.Count)
+            ? result.Estimates[index]
             : throw new InvalidOperationException($"Cell {cell} could not be computed: {result.Error}");
     }
 
@@ -78,22 +127,24 @@ public sealed class CampaignResult
     public IReadOnlyDictionary<string, double> GetSettings(long cell) =>
         Grid.Axes.Zip(Grid.Settings(cell)).ToDictionary(pair => pair.First.Name, pair => pair.Second);
 
-    private (int Measure, int Statistic) Find(string name)
+    private static InvalidOperationException CreateVersionError() =>
+        new("Another version has computed this campaign, so only its stored verdict and figures are available.");
+
+    private int Find(string name)
     {
         // Both parts can contain dots, as in "router.cost.deep.p99.9", so the name cannot simply be split.
-        foreach (var (position, statistic) in Campaign.Statistics.Index())
+        foreach (var statistic in Columns.Statistics.Where(
+            known => name.EndsWith($".{known}", StringComparison.Ordinal)))
         {
-            var suffix = "." + statistic;
-            if (name.EndsWith(suffix, StringComparison.Ordinal)
-                && Campaign.IndexOfMeasure(name[..^suffix.Length]) is >= 0 and var measure)
+            if (Columns.IndexOfEstimate(name[..^(statistic.Length + 1)], statistic) is >= 0 and var index)
             {
-                return (measure, position);
+                return index;
             }
         }
 
-        var known = Campaign.Measures.SelectMany(m => Campaign.Statistics.Select(s => $"{m.Name}.{s}"));
+        var all = Columns.Measures.SelectMany(m => Columns.Statistics.Select(s => $"{m.Name}.{s}"));
         throw new ArgumentException(
-            $"The campaign computes {string.Join(", ", Campaign.Statistics)} of each measure, and has no "
-            + $"'{name}'{Suggestion.Text(name, known)}", nameof(name));
+            $"The campaign computes {string.Join(", ", Columns.Statistics)} of each measure, and has no "
+            + $"'{name}'{Suggestion.Text(name, all)}", nameof(name));
     }
 }

@@ -31,9 +31,9 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         RunOutcome? outcome = null;
         try
         {
-            if (await sweep.RunAsync(stop))
+            // A cluster delivers the record with the results, and an embedded silo delivers the evidence.
+            if (await sweep.RunAsync(stop) && run is { HasRecord: false, CanCompute: true })
             {
-                // A silo delivers the evidence with the results.
                 var hash = await Cancellable.RunAsync(() => run.ResultHash, stop);
                 var evidence = StoredDecision.Read(run, hash) ?? await DecideAsync(stop);
                 outcome = await AssessAsync(evidence, stop);
@@ -48,10 +48,15 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
             throw;
         }
 
-        await screen.ShowVerdictAsync(run, outcome, stop);
-        if (outcome is not null && screen.NeedsMap)
+        if (outcome is null && run.HasRecord)
         {
-            await screen.ShowDetailsAsync(run, AddStressMapAsync(outcome, stop));
+            await RunWriter.AddCellTableAsync(run, stop);
+        }
+
+        await screen.ShowVerdictAsync(run, stop);
+        if (run is { HasRecord: true, CanCompute: true } && screen.NeedsMap)
+        {
+            await screen.WaitForMapAsync(AddStressMapAsync(outcome, stop));
         }
 
         return run.Manifest.Status ?? RunStatus.Incomplete;
@@ -62,19 +67,27 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     public static bool WantsMap(IRunScreen screen) =>
         screen.NeedsMap && Environment.GetEnvironmentVariable(MapVariable) != "0";
 
-    /// <summary>Computes and stores the map of the reported configuration, if the run can have one.</summary>
-    public static async Task<RunOutcome> AddMapAsync(RunFolder folder, RunOutcome outcome, ParallelOptions options)
+    /// <summary>Computes the map of the reported configuration if the run can have one, and adds it to the record.
+    /// </summary>
+    /// <returns>True if the run now has a map.</returns>
+    public static async Task<bool> AddMapAsync(
+        RunFolder folder, RunOutcome outcome, ParallelOptions options, Action<string> warn)
     {
         if (outcome.Assessment.IsUnreliable)
         {
-            return outcome;
+            return false;
         }
 
         var state = folder.Digest.Decision.GetState(outcome.Evidence);
         var runner = new LocalCaseRunner(folder.Campaign, options) { Rate = folder.Manifest.GetSweepRate() };
         var map = await Task.Run(() => StressMapper.Compute(state, runner), options.CancellationToken);
+        foreach (var message in map is null ? [] : RunWriter.WriteMap(folder, outcome with { Map = map }))
+        {
+            warn(message);
+        }
+
         StoredMap.Save(folder, StoredMap.Write(map, outcome.Provenance.ResultHash));
-        return outcome with { Map = map };
+        return map is not null;
     }
 
     /// <summary>Gathers the evidence in this process. Returns it as it is stored, so that readers see the same.
@@ -94,7 +107,7 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         var evidence = await Cancellable.RunAsync(Gather, stop);
         var hash = run.ResultHash;
         StoredDecision.Save(run, DecisionFormat.Write(evidence, hash));
-        return StoredDecision.ReadOrPending(run, hash);
+        return StoredDecision.Read(run, hash)!;
     }
 
     private Task<RunOutcome> AssessAsync(DecisionEvidence evidence, CancellationToken stop)
@@ -103,24 +116,19 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         return Cancellable.RunAsync(() => StoredRun.AnalyseCompleted(run, evidence, sweep.DisputedCells), stop);
     }
 
-    /// <summary>Computes the stress map, and writes the report and the post again with it.</summary>
-    /// <returns>The outcome with its map. An interruption or a fault only leaves it out, because the verdict stands.
-    /// </returns>
-    private async Task<RunOutcome> AddStressMapAsync(RunOutcome outcome, CancellationToken stop)
+    /// <summary>Adds the stress map. An interruption or a fault only leaves it out, because the verdict stands.
+    /// </summary>
+    /// <param name="outcome">The outcome of the run, or null if a cluster has decided it.</param>
+    /// <param name="stop">Cancels the map.</param>
+    private async Task AddStressMapAsync(RunOutcome? outcome, CancellationToken stop)
     {
         try
         {
             // A cluster delivers the map with the evidence.
-            var isWanted = WantsMap(screen) && StressMapper.IsDefaultFor(run.Campaign);
-            if (isWanted && !StoredMap.IsSettled(run, outcome)
-                && await AddMapAsync(run, outcome, CreateOptions(stop)) is { Map: not null } mapped)
+            if (WantsMap(screen) && StressMapper.IsDefaultFor(run.Campaign) && !StoredMap.IsSettled(run))
             {
-                foreach (var message in RunWriter.WriteForReaders(run, mapped))
-                {
-                    screen.Warn(message);
-                }
-
-                return mapped;
+                outcome ??= await Cancellable.RunAsync(() => StoredRun.Analyse(run), stop);
+                await AddMapAsync(run, outcome, CreateOptions(stop), screen.Warn);
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -131,8 +139,6 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         {
             screen.Warn($"the stress map could not be computed, which does not affect the verdict: {e.Message}");
         }
-
-        return outcome;
     }
 
     private ParallelOptions CreateOptions(CancellationToken stop) =>

@@ -130,6 +130,7 @@ public sealed class GridClient : IAsyncDisposable
         Client.SubmitCheckedAsync(new CampaignSubmission(campaign.Text, ScenarioPlan.DefaultBlockPaths), campaign);
 
     /// <summary>Waits until a campaign has completed, and returns its result.</summary>
+    /// <remarks>The result of another version has the verdict and the figures that it stored.</remarks>
     /// <param name="id">The id of the campaign.</param>
     /// <param name="catalog">The kinds that it may use.</param>
     /// <param name="progress">Receives the progress about once per second.</param>
@@ -148,10 +149,24 @@ public sealed class GridClient : IAsyncDisposable
             throw new GridException(GridErrorCode.Cancelled, $"{id} was cancelled: {status.Reason}");
         }
 
-        using var run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, campaign: null, stop.Token);
-        var evidence = StoredDecision.ReadOrPending(run, run.ResultHash);
+        var record = await ClusterRecord.OpenAsync(cluster, status, _options.Warn);
+        if (await record.TryBindAsync() is not { } campaign)
+        {
+            return await RecordedResult.ReadAsync(record, stop.Token);
+        }
+
+        using var run = await record.FetchAsync(campaign, stop.Token);
+        var evidence = StoredDecision.ReadOrPending(run);
         return new CampaignResult(run.Digest.Decision, evidence, run.ResultHash, status.DisputedCells);
     }
+
+    /// <summary>Returns what a campaign of any version has stored: its status, its reports and its results by name.
+    /// </summary>
+    /// <param name="id">The id of the campaign.</param>
+    /// <param name="catalog">The kinds that it may use. They are needed only for a campaign of 0.1.0.</param>
+    /// <exception cref="RunFolderException">The record needs a later release.</exception>
+    public async Task<RunRecord> GetRecordAsync(string id, ComponentCatalog catalog) =>
+        await ClusterRecord.OpenAsync(ToRemoteCluster(catalog), await Client.GetStatusAsync(id), _options.Warn);
 
     /// <summary>Reads every result that the sweep of a campaign has now, in cell order and in bounded memory.</summary>
     /// <param name="id">The id of the campaign.</param>

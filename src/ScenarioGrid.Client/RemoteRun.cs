@@ -1,10 +1,6 @@
 using System.Diagnostics;
-using System.Text;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Runs;
@@ -22,7 +18,7 @@ public sealed record RemoteCluster(ICampaignService Service, Caller Caller, stri
     public CampaignClient Client => new(Service, Caller, Address);
 
     /// <summary>Returns the origin of the results of one of the cluster's campaigns.</summary>
-    public RunOrigin GetOrigin(CampaignStatus status) => new(Address, status.Engine, status.Layout);
+    public RunOrigin GetOrigin(CampaignStatus status) => new(Address, status.Engine);
 }
 
 /// <summary>The download of a cluster campaign's results into a local run folder.</summary>
@@ -30,10 +26,11 @@ public sealed record RemoteCluster(ICampaignService Service, Caller Caller, stri
 /// The results are the only state, so an interrupted download can always be resumed. A shard is read again as long as
 /// the local copy is incomplete or contains failed cells that a retry may replace.
 /// </remarks>
-/// <param name="client">The cluster's client.</param>
+/// <param name="cluster">The cluster.</param>
 /// <param name="folder">The run folder, which is locked while results are written.</param>
-public sealed class RemoteRun(CampaignClient client, RunFolder folder)
+public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
 {
+    private readonly CampaignClient _client = cluster.Client;
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly FolderSink _sink = new(folder);
 
@@ -42,86 +39,62 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="id">The campaign's id, which is also the name of the folder.</param>
     /// <param name="root">The folder that contains all runs.</param>
     /// <exception cref="RunFolderException">
-    /// The folder belongs to a different campaign, the id is not a valid folder name, or the results have a layout
-    /// that this process cannot read.
+    /// The folder belongs to a different campaign, the id is not a valid folder name, or the results cannot be named.
     /// </exception>
-    public static async Task<RunFolder> OpenAsync(RemoteCluster cluster, string id, string root)
+    public static async Task<RunFolder> OpenAsync(RemoteCluster cluster, string id, string root) =>
+        await OpenAsync(await ClusterRecord.OpenAsync(cluster, await cluster.Client.GetStatusAsync(id)), root);
+
+    /// <inheritdoc cref="OpenAsync(RemoteCluster, string, string)"/>
+    public static Task<RunFolder> OpenAsync(ClusterRecord source, string root) => FindCopy(source, root) is { } copy
+        ? RunFolder.OpenCopyAsync(copy, source)
+        : RunFolder.CreateCopyAsync(root, source);
+
+    /// <summary>Returns the folder into which a campaign was fetched earlier, or null.</summary>
+    /// <exception cref="RunFolderException">It belongs to a different campaign, or the id is not a valid name.
+    /// </exception>
+    public static FolderRecord? FindCopy(ClusterRecord source, string root)
     {
-        if (!id.Split('@', 2).All(SafeName.IsValid))
+        if (!source.Id.Split('@', 2).All(SafeName.IsValid))
         {
-            throw new RunFolderException($"'{id}' is not a valid name; {SafeName.Rule}");
+            throw new RunFolderException($"'{source.Id}' is not a valid name; {SafeName.Rule}");
         }
 
-        var submission = await cluster.Service.GetSubmissionAsync(id, cluster.Caller);
-        var text = Encoding.UTF8.GetBytes(submission.Text);
-        var status = await cluster.Client.GetStatusAsync(id);
-        var origin = cluster.GetOrigin(status);
-        var path = Path.Combine(root, id);
-        if (Directory.Exists(path))
+        var path = Path.Combine(root, source.Id);
+        var copy = Directory.Exists(path) ? FolderRecord.Open(path, source.Catalog, source.Warn) : null;
+        var campaign = $"{source.Id} at {source.Manifest.Cluster}";
+        const string Advice = "move it away, or name another folder with --runs";
+        return copy?.Manifest switch
         {
-            var existing = await RunFolder.OpenAsync(path, cluster.Catalog, repair: true);
-            if (existing.Manifest.InputHash != RunFolder.ComputeInputHash(text))
-            {
-                throw new RunFolderException($"{path} is a run of another campaign file than {id} at "
-                    + $"{cluster.Address}; move it away, or name another folder with --runs");
-            }
-
-            if (existing.Manifest.Engine != status.Engine)
-            {
-                throw new RunFolderException($"{path} was computed by engine {existing.Manifest.Engine}, and {id} at "
-                    + $"{cluster.Address} by {status.Engine}; move it away, or name another folder with --runs");
-            }
-
-            origin.CheckLayout(id, existing.Campaign);
-            return existing;
-        }
-
-        var campaign = await ReadCampaignAsync(cluster, status, submission.Text);
-        return RunFolder.Create(root, id, campaign, submission.BlockPaths, DateTime.UtcNow, origin);
+            { InputHash: var hash } when hash != source.Manifest.InputHash =>
+                throw new RunFolderException($"{path} is a run of another campaign file than {campaign}; {Advice}"),
+            { Engine: var engine } when engine != source.Manifest.Engine => throw new RunFolderException(
+                $"{path} was computed by engine {engine}, and {campaign} by {source.Manifest.Engine}; {Advice}"),
+            _ => copy,
+        };
     }
 
-    /// <summary>Reads the results that the cluster has now into their shortlist, without writing any file.</summary>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="status">The status of the campaign.</param>
-    /// <param name="campaign">The campaign if an earlier call has read it, or null.</param>
-    /// <param name="stop">Cancels the transfer.</param>
-    /// <exception cref="GridException">The results are damaged or differ from the cluster's hash.</exception>
-    /// <exception cref="RunFolderException">The results have a layout that this process cannot read.</exception>
-    public static async Task<RunFolder> FetchIntoMemoryAsync(
-        RemoteCluster cluster, CampaignStatus status, Campaign? campaign, CancellationToken stop)
+    /// <summary>Returns true if a copy is complete, and has the latest verdict of a completed campaign.</summary>
+    /// <remarks>It does not look into the results.</remarks>
+    public static async Task<bool> IsUpToDateAsync(FolderRecord copy, ClusterRecord source)
     {
-        var submission = await cluster.Service.GetSubmissionAsync(status.Campaign, cluster.Caller);
-        campaign ??= await ReadCampaignAsync(cluster, status, submission.Text);
-        var origin = cluster.GetOrigin(status);
-        origin.CheckLayout(status.Campaign, campaign);
-        var digest = await cluster.Client.ReadDigestAsync(status, campaign, stop);
-        var folder = RunFolder.CreateInMemory(
-            status.Campaign, campaign, submission.BlockPaths, DateTime.UtcNow, origin, digest);
-        var run = new RemoteRun(cluster.Client, folder);
-        await run.FetchDecisionAsync(status);
-        folder.RecordDispute(status.DisputedCells);
-        run.RecordState(status);
-        return folder;
-    }
-
-    /// <summary>Returns true if the folder has all results and the latest evidence of a completed campaign.</summary>
-    public async Task<bool> IsUpToDateAsync(CampaignStatus status)
-    {
-        var hasResults = status.ResultHash is not null && status.ResultHash == folder.Manifest.ResultHash
-            && folder.Count == folder.Grid.Count && status.DisputedCells == folder.Manifest.DisputedCells;
+        var local = copy.Manifest;
+        var remote = source.Manifest;
+        var hasResults = local.IsFinished && local.ResultHash == remote.ResultHash
+            && local.DisputedCells == remote.DisputedCells && copy.IsIntact();
 
         // A retry can correct the cases after the sweep without changing any cell.
-        return hasResults && !StoredDecision.IsSupersededBy(folder, await client.GetDecisionAsync(folder.Id));
+        return hasResults && !await copy.IsSupersededByAsync(source);
     }
 
-    /// <summary>Downloads the results and the evidence that the cluster has now.</summary>
+    /// <summary>Downloads the results, the evidence and the record that the cluster has now.</summary>
     /// <param name="status">The campaign's current status.</param>
     /// <param name="stop">Cancels the download.</param>
     /// <returns>True if the campaign has completed and its evidence is intact.</returns>
     public async Task<bool> FetchAsync(CampaignStatus status, CancellationToken stop)
     {
-        await client.FetchAsync(status, _sink, stop);
-        await FetchDecisionAsync(status);
+        await _client.FetchAsync(status, _sink, stop);
+        await FetchEvidenceAsync(status);
+        await FetchRecordAsync(status);
         return status is { State: CampaignState.Completed, ResultHash: { } hash }
             && StoredDecision.Exists(folder, hash);
     }
@@ -131,8 +104,9 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <param name="stop">Stops collecting. The campaign keeps running.</param>
     public async Task<CampaignStatus> FollowAsync(Func<CampaignStatus, Task> progress, CancellationToken stop)
     {
-        var status = await client.FollowAsync(folder.Id, _sink, progress, stop);
-        await FetchDecisionAsync(status);
+        var status = await _client.FollowAsync(folder.Id, _sink, progress, stop);
+        await FetchEvidenceAsync(status);
+        await FetchRecordAsync(status);
         return status;
     }
 
@@ -144,7 +118,7 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     {
         try
         {
-            var status = await client.FollowAsync(folder.Id, _sink, progress, stop);
+            var status = await _client.FollowAsync(folder.Id, _sink, progress, stop);
             RecordState(status);
             return status;
         }
@@ -158,59 +132,51 @@ public sealed class RemoteRun(CampaignClient client, RunFolder folder)
     /// <summary>Ends the download, and records the campaign's state and work in the manifest.</summary>
     public void RecordState(CampaignStatus status)
     {
-        var state = status.State switch
-        {
-            CampaignState.Completed => "completed",
-            CampaignState.Cancelled => "cancelled",
-            _ => "interrupted",
-        };
         folder.Work.Reset(status.GetPhases());
 
         // Only a completed campaign has a hash, which shows that the disputed results were replaced here too.
         long? disputedCells = status.State == CampaignState.Completed ? status.DisputedCells : null;
-        folder.End(state, _clock.Elapsed.TotalSeconds, disputedCells);
+        folder.End(GetState(status), _clock.Elapsed.TotalSeconds, disputedCells, status.AuditedReason);
     }
 
     /// <summary>Records in the manifest that the download was interrupted or has failed.</summary>
     public void RecordInterruption() => folder.End("interrupted", _clock.Elapsed.TotalSeconds);
 
-    private static async Task<Campaign> ReadCampaignAsync(RemoteCluster cluster, CampaignStatus status, string text)
+    /// <summary>Returns the state that a manifest records for a campaign.</summary>
+    internal static string GetState(CampaignStatus status) => status.State switch
     {
-        var hashes = TableReferences.Find(text);
-        var tables = await TableTransfer.DownloadAsync(cluster.Service, hashes, status.Campaign, cluster.Caller);
-        var bytes = Encoding.UTF8.GetBytes(text);
-        var diagnostics = new DiagnosticBag();
-        return CampaignFile.Read(status.Campaign, bytes, cluster.Catalog, diagnostics, tables)
-            ?? throw new RunFolderException(DescribeUnreadable(status, cluster.Catalog, diagnostics.Sorted()[0]));
-    }
-
-    /// <summary>Explains why this process cannot read a campaign that the cluster has accepted.</summary>
-    private static string DescribeUnreadable(CampaignStatus status, ComponentCatalog catalog, Diagnostic error)
-    {
-        var loaded = Plugin.FindAll(catalog).Select(plugin => plugin.Id);
-        var missing = EngineVersion.GetPlugins(status.Engine).Except(loaded).ToList();
-        if (missing.Count == 0)
-        {
-            return $"{status.Campaign} was accepted by version {status.Engine}, and this is "
-                + $"{ClusterVersion.Compute(catalog)}, which cannot read it: {error}";
-        }
-
-        var options = string.Join(' ', missing.Select(plugin => $"--plugin PATH/{plugin.Name}.dll"));
-        return $"PLUGIN_MISSING: {status.Campaign} cannot be read without the cluster's plug-ins "
-            + $"({string.Join(", ", missing)}). Add {options}";
-    }
+        CampaignState.Completed => "completed",
+        CampaignState.Cancelled => "cancelled",
+        _ => "interrupted",
+    };
 
     /// <summary>Downloads the evidence for the decision of a completed campaign, and any stress map.</summary>
-    private async Task FetchDecisionAsync(CampaignStatus status)
+    internal async Task FetchEvidenceAsync(CampaignStatus status)
     {
         if (status is { State: CampaignState.Completed, ResultHash: { } hash }
-            && await client.GetDecisionAsync(folder.Id) is var evidence && DecisionFormat.IsIntact(evidence, hash))
+            && await _client.GetDecisionAsync(folder.Id) is var evidence && StoredDecision.IsIntact(evidence, hash))
         {
             StoredDecision.Save(folder, evidence);
-            if (await client.GetMapAsync(folder.Id) is [_, ..] map)
+            if (await _client.GetMapAsync(folder.Id) is [_, ..] map)
             {
                 StoredMap.Save(folder, map);
             }
+        }
+    }
+
+    /// <summary>Downloads the reports of a completed campaign. This version writes damaged ones itself.</summary>
+    private async Task FetchRecordAsync(CampaignStatus status)
+    {
+        if (status.State != CampaignState.Completed)
+        {
+            return;
+        }
+
+        var isDamaged = false;
+        var source = await ClusterRecord.OpenAsync(cluster, status, _ => isDamaged = true);
+        if (await source.ListFinalFilesAsync() is [_, ..] files && !(isDamaged && folder.CanCompute))
+        {
+            folder.SaveRecord(files, status.StatusReason);
         }
     }
 

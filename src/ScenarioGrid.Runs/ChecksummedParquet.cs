@@ -58,11 +58,14 @@ public static class ChecksummedParquet
     /// <param name="expectedBytes">The size of the plain values that the campaign can have produced.</param>
     /// <exception cref="InvalidDataException">The file is damaged or its checksum does not match.</exception>
     public static ParquetFile Open(string path, double expectedBytes = 0) =>
-        new(new MemoryStream(Read(path)), expectedBytes);
+        Open(BoundedFile.ReadToLength(path), expectedBytes);
 
-    private static byte[] Read(string path)
+    /// <summary>Opens the content of a file, like <see cref="Open(string, double)"/>.</summary>
+    internal static ParquetFile Open(byte[] content, double expectedBytes) =>
+        new(new MemoryStream(Verify(content)), expectedBytes);
+
+    private static byte[] Verify(byte[] bytes)
     {
-        var bytes = BoundedFile.ReadToLength(path);
         var checksumStart = FindFooter(bytes) - ChecksumBytes;
         if (checksumStart < 0 || !bytes.AsSpan(checksumStart, Marker.Length).SequenceEqual(Marker))
         {

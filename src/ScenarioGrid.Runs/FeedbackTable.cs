@@ -6,9 +6,6 @@ namespace ScenarioGrid.Runs;
 /// <summary>The effects of the liquidation feedback loop in a run, as a table for queries.</summary>
 public static class FeedbackTable
 {
-    /// <summary>The name of the table and of its folder.</summary>
-    public const string Name = "feedback";
-
     /// <summary>The number of columns before the amounts: the cell and the instance.</summary>
     private const int KeyColumns = 2;
 
@@ -20,11 +17,8 @@ public static class FeedbackTable
     ];
 
     /// <summary>Writes one row for each cell and instance.</summary>
-    public static void Write(RunFolder folder, IReadOnlyList<FeedbackAttribution> loops)
-    {
-        ArgumentNullException.ThrowIfNull(folder);
-        Directory.CreateDirectory(Path.GetDirectoryName(GetPath(folder))!);
-        AtomicFile.Write(GetPath(folder), to => ChecksummedParquet.WriteAsync(to, Fields, async group =>
+    public static Task WriteAsync(Stream to, IReadOnlyList<FeedbackAttribution> loops) =>
+        ChecksummedParquet.WriteAsync(to, Fields, async group =>
         {
             await group.WriteAsync<long>(Fields[0], loops.Select(l => l.Cell).ToArray());
             await group.WriteAsync(Fields[1], [.. loops.Select(l => l.Instance)]);
@@ -32,10 +26,7 @@ public static class FeedbackTable
             {
                 await group.WriteAsync<double>(Fields[i], loops.Select(l => GetValues(l)[i - KeyColumns]).ToArray());
             }
-        }).GetAwaiter().GetResult());
-    }
-
-    private static string GetPath(RunFolder folder) => Path.Combine(folder.FullPath, Name, "part-0.parquet");
+        });
 
     private static double[] GetValues(FeedbackAttribution loop) =>
     [

@@ -6,19 +6,23 @@ namespace ScenarioGrid.Runs;
 
 /// <summary>The meaning of each position in a cell's result.</summary>
 /// <remarks>
-/// Results contain no names. Run folders and clusters therefore record a hash of the layout, which a reader compares
-/// with its own.
+/// A run stores the names in <c>columns.json</c>. Where there is no such file, the recorded hash of the layout proves
+/// that names which were derived from the campaign are the right ones.
 /// </remarks>
 public static class ResultLayout
 {
     private const int HashDigits = 16;
 
     /// <summary>Computes a hash of the names, units and order of the values in a campaign's results.</summary>
-    public static string ComputeHash(Campaign campaign)
+    public static string ComputeHash(Campaign campaign) => ComputeHash(
+        campaign, campaign.Measures.Select(measure => (measure.Name, measure.Port.Unit.Symbol)));
+
+    /// <summary>Computes the hash that the campaign would have with other measures.</summary>
+    internal static string ComputeHash(Campaign campaign, IEnumerable<(string Name, string Unit)> measures)
     {
         string[] lines =
         [
-            .. campaign.Measures.Select(measure => $"{measure.Name} {measure.Port.Unit.Symbol}"),
+            .. measures.Select(measure => $"{measure.Name} {measure.Unit}"),
             .. campaign.Statistics,
             .. campaign.StressCases.Axes.Select(axis => axis.Name),
             .. campaign.StressCases.All.Select(stressCase => FormattableString.Invariant($"{stressCase.Uncertainty}")),

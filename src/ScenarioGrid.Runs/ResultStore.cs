@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Deciding;
-using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Analysis.Records;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Runs;
@@ -12,8 +13,7 @@ namespace ScenarioGrid.Runs;
 internal sealed class ResultStore : IDisposable
 {
     private readonly string _runPath;
-    private readonly string _runId;
-    private readonly string? _cluster;
+    private readonly string _repair;
     private readonly long _cells;
     private readonly ResultTable _table;
     private readonly ResultIndex _index;
@@ -25,17 +25,15 @@ internal sealed class ResultStore : IDisposable
 
     /// <summary>Creates a store that has no results until they are loaded or added.</summary>
     /// <param name="runPath">The run's folder.</param>
-    /// <param name="manifest">The run's manifest, which identifies the run in error messages.</param>
-    /// <param name="campaign">The campaign.</param>
-    /// <param name="grid">The cells of the campaign.</param>
-    public ResultStore(string runPath, RunManifest manifest, Campaign campaign, CellGrid grid)
+    /// <param name="columns">The meaning of the values in the results.</param>
+    /// <param name="repair">The advice that follows the name of a damaged file.</param>
+    public ResultStore(string runPath, RunColumns columns, string repair)
     {
         _runPath = runPath;
-        _runId = manifest.Run;
-        _cluster = manifest.Cluster;
-        _cells = grid.Count;
-        _table = new ResultTable(campaign, grid);
-        _index = new ResultIndex(grid.Count, holdsResults: grid.Count <= SweepDecision.GetCapacity(campaign));
+        _repair = repair;
+        _cells = columns.Grid.Count;
+        _table = new ResultTable(columns);
+        _index = new ResultIndex(_cells, holdsResults: _cells <= SweepDecision.GetCapacity(columns));
     }
 
     /// <inheritdoc cref="ResultIndex.HoldsResults"/>
@@ -44,9 +42,9 @@ internal sealed class ResultStore : IDisposable
     /// <inheritdoc cref="RunFolder.Count"/>
     public long Count => _index.Count;
 
-    private int Shards => (int)((_cells + RunFolder.CellsPerShard - 1) / RunFolder.CellsPerShard);
+    private int Shards => ShardFiles.Count;
 
-    private ShardFiles ShardFiles => new(_runPath, Shards);
+    private ShardFiles ShardFiles => new(_runPath, _cells);
 
     /// <summary>
     /// Builds the index of the stored results. The Parquet files of a large run are written atomically, so they are
@@ -116,6 +114,21 @@ internal sealed class ResultStore : IDisposable
         return found.GetValueOrDefault(cell);
     }
 
+    /// <summary>Reads the results of a shard from its files. The store need not be loaded.</summary>
+    /// <exception cref="RunFolderException">Its part is damaged.</exception>
+    public async Task<Dictionary<long, CellResult>> ReadShardAsync(int shard)
+    {
+        var results = new Dictionary<long, CellResult>();
+        var journal = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
+        IReadOnlyList<CellResult> part = File.Exists(ShardFiles.GetPartPath(shard)) ? await ReadPartAsync(shard) : [];
+        foreach (var result in part.Concat(journal))
+        {
+            results[result.Cell] = result;
+        }
+
+        return results;
+    }
+
     /// <inheritdoc cref="RunFolder.IsSettled"/>
     public bool IsSettled(int shard)
     {
@@ -172,10 +185,7 @@ internal sealed class ResultStore : IDisposable
 
     /// <summary>Creates an exception that names the damaged file and the command that restores it.</summary>
     public RunFolderException CreateDamageError(string path, string reason) =>
-        new($"{path} is truncated or damaged ({reason}); "
-        + (_cluster is not null
-            ? $"fetch it again with: scenariogrid show {_runId} --cluster {_cluster}"
-            : $"compute it again with: scenariogrid resume {_runId}"));
+        new($"{path} is truncated or damaged ({reason}); {_repair}");
 
     /// <summary>Closes the open journals.</summary>
     public void Dispose()
@@ -247,7 +257,8 @@ internal sealed class ResultStore : IDisposable
     {
         try
         {
-            var results = await _table.ReadAsync(ShardFiles.GetPartPath(shard));
+            var content = BoundedFile.ReadToLength(ShardFiles.GetPartPath(shard));
+            var results = await _table.ReadAsync(content, CountCells(shard));
             return results.Select(r => r.Cell).SequenceEqual(GetCells(shard))
                 ? results
                 : throw new InvalidDataException("it contains the wrong cells");
@@ -270,19 +281,6 @@ internal sealed class ResultStore : IDisposable
         }
     }
 
-    private async Task<Dictionary<long, CellResult>> ReadShardAsync(int shard)
-    {
-        var results = new Dictionary<long, CellResult>();
-        var journal = Journal.Read(ShardFiles.GetJournalPath(shard)).Results;
-        IReadOnlyList<CellResult> part = File.Exists(ShardFiles.GetPartPath(shard)) ? await ReadPartAsync(shard) : [];
-        foreach (var result in part.Concat(journal))
-        {
-            results[result.Cell] = result;
-        }
-
-        return results;
-    }
-
     private static long GetFirstCell(int shard) => (long)shard * RunFolder.CellsPerShard;
 
     /// <summary>Writes the Parquet files of shards that were completed just before the process ended.</summary>
@@ -302,7 +300,7 @@ internal sealed class ResultStore : IDisposable
     private IEnumerable<long> GetCells(int shard) =>
         Enumerable.Range(0, CountCells(shard)).Select(i => GetFirstCell(shard) + i);
 
-    private int CountCells(int shard) => (int)Math.Min(RunFolder.CellsPerShard, _cells - GetFirstCell(shard));
+    private int CountCells(int shard) => ShardFiles.CountCells(shard);
 
     private void WritePart(int shard, IEnumerable<CellResult> results)
     {

@@ -1,5 +1,6 @@
 using Parquet;
 using Parquet.Schema;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.Decoding;
@@ -37,26 +38,26 @@ public sealed class ResultTable
     /// <summary>The suffixes of an estimate's columns: its value, confidence bounds and standard error.</summary>
     private static readonly string[] EstimateSuffixes = ["", "_ciLo", "_ciHi", "_se"];
 
-    private readonly Campaign _campaign;
+    private readonly RunColumns _columns;
     private readonly CellGrid _grid;
     private readonly DataField[] _fields;
 
     /// <summary>The measures that can be undefined on some paths. Each has a column for its path count.</summary>
     private readonly int[] _partialMeasures;
 
-    public ResultTable(Campaign campaign, CellGrid grid)
+    public ResultTable(RunColumns columns)
     {
-        _campaign = campaign;
-        _grid = grid;
+        _columns = columns;
+        _grid = columns.Grid;
         _partialMeasures =
-            [.. Enumerable.Range(0, campaign.Measures.Count).Where(m => campaign.Measures[m].Port.CanBeUndefined)];
-        var estimates = campaign.Measures.SelectMany(m => campaign.Statistics
+            [.. Enumerable.Range(0, columns.Measures.Count).Where(m => columns.Measures[m].CanBeUndefined)];
+        var estimates = columns.Measures.SelectMany(m => columns.Statistics
             .SelectMany(s => EstimateSuffixes.Select(suffix => GetColumnName(m.Name, s) + suffix)));
-        var pathCounts = _partialMeasures.Select(m => GetColumnName(campaign.Measures[m].Name, "paths"));
+        var pathCounts = _partialMeasures.Select(m => GetColumnName(columns.Measures[m].Name, "paths"));
         _fields =
         [
             new DataField<long>("cell"),
-            .. grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
+            .. _grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
             new DataField<int>("paths"),
             new DataField<string>(ErrorColumn),
             .. estimates.Select(name => new DataField<double>(name)),
@@ -81,7 +82,7 @@ public sealed class ResultTable
         return result.Error is not null
             ? Enumerable.Repeat<object?>(null, _fields.Length - 1 - KeyColumns)
             : result.Estimates.SelectMany(e => new object?[] { e.Value, e.Low, e.High, e.StandardError })
-                .Concat(_partialMeasures.Select(m => (object?)result.At(m, 0, _campaign.Statistics.Count).Paths));
+                .Concat(_partialMeasures.Select(m => (object?)result.At(m, 0, _columns.Statistics.Count).Paths));
     }
 
     /// <summary>Writes one row per result, with all columns. Only one row group is in memory at a time.</summary>
@@ -117,17 +118,19 @@ public sealed class ResultTable
     }
 
     /// <summary>Reads back the results of a part, bit for bit.</summary>
+    /// <param name="content">The file.</param>
+    /// <param name="maxRows">The largest number of results that it may have.</param>
     /// <exception cref="InvalidDataException">
     /// The file is damaged, or its columns do not match the campaign.
     /// </exception>
-    public async Task<IReadOnlyList<CellResult>> ReadAsync(string path)
+    public async Task<IReadOnlyList<CellResult>> ReadAsync(byte[] content, long maxRows)
     {
         try
         {
-            using var file = ChecksummedParquet.Open(path, GetPartBytes());
-            if (file.RowCounts.Single() > RunFolder.CellsPerShard)
+            using var file = ChecksummedParquet.Open(content, (double)maxRows * _columns.ResultBytes);
+            if (file.RowCounts.Single() > maxRows)
             {
-                throw new InvalidDataException("it has more rows than a shard");
+                throw new InvalidDataException("it has too many rows");
             }
 
             var fields = file.Fields;
@@ -182,7 +185,7 @@ public sealed class ResultTable
         }
 
         var paths = (int)columns[pathsColumn].GetValue(row)!;
-        var estimates = new Estimate[_campaign.Measures.Count * _campaign.Statistics.Count];
+        var estimates = new Estimate[_columns.Measures.Count * _columns.Statistics.Count];
         for (var i = 0; i < estimates.Length; i++)
         {
             double ReadField(int field) => ((double[])columns[KeyColumns + i * EstimateSuffixes.Length + field])[row];
@@ -190,7 +193,7 @@ public sealed class ResultTable
         }
 
         var firstPathCountColumn = KeyColumns + estimates.Length * EstimateSuffixes.Length;
-        var statistics = _campaign.Statistics.Count;
+        var statistics = _columns.Statistics.Count;
         foreach (var (position, measure) in _partialMeasures.Index())
         {
             var definedPaths = (int)columns[firstPathCountColumn + position].GetValue(row)!;
@@ -235,8 +238,8 @@ public sealed class ResultTable
 
     private async Task WriteValueColumnAsync(ParquetRowGroupWriter group, int column, IReadOnlyList<CellResult> results)
     {
-        var statistics = _campaign.Statistics.Count;
-        var estimateColumns = _campaign.Measures.Count * statistics * EstimateSuffixes.Length;
+        var statistics = _columns.Statistics.Count;
+        var estimateColumns = _columns.Measures.Count * statistics * EstimateSuffixes.Length;
         var position = column - KeyColumns;
         if (position < estimateColumns)
         {
@@ -266,13 +269,4 @@ public sealed class ResultTable
             TypeCode.Double => await file.ReadAsync<double>(column),
             _ => await file.ReadTextsAsync(column),
         };
-
-    /// <summary>Returns the size of the serialised results of the largest shard.</summary>
-    private double GetPartBytes()
-    {
-        var estimates = _campaign.Measures.Count * _campaign.Statistics.Count;
-        var criteria = _campaign.Objectives.Count + _campaign.Limits.Count;
-        double resultBytes = CellResult.GetByteCount(estimates, _campaign.StressCases.All.Count, criteria, criteria);
-        return Math.Min(_grid.Count, RunFolder.CellsPerShard) * resultBytes;
-    }
 }

@@ -1,14 +1,14 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Runs;
 
-/// <summary>The folder of a run, which holds its inputs, manifest, results and reports.</summary>
+/// <summary>A run that is being computed, fetched or replayed. Its readers use a <see cref="RunRecord"/>.</summary>
 public sealed class RunFolder : IDisposable
 {
     /// <summary>
@@ -18,19 +18,24 @@ public sealed class RunFolder : IDisposable
 
     private readonly string? _path;
     private readonly ResultStore? _files;
+    private readonly ComponentCatalog _catalog;
+    private readonly Campaign? _campaign;
     private readonly Lock _manifestLock = new();
     private RunLock? _lock;
     private SweepDigest? _digest;
+    private string? _hash;
+    private StatusReason? _recordedReason;
 
-    private RunFolder(string? path, Campaign campaign, RunManifest manifest)
+    private RunFolder(
+        string? path, RunManifest manifest, RunColumns? columns, ComponentCatalog catalog, Campaign? campaign)
     {
+        _campaign = campaign;
         _path = path;
-        Campaign = campaign;
+        _catalog = catalog;
         Manifest = manifest;
         Work.Add(manifest.Phases ?? []);
         Work.PhaseBegan += RecordPhase;
-        Grid = new CellGrid(campaign.Sweep, campaign.Seed);
-        _files = path is null ? null : new ResultStore(path, manifest, campaign, Grid);
+        _files = path is null ? null : new ResultStore(path, columns!, Repair);
     }
 
     /// <summary>The path of the folder.</summary>
@@ -41,13 +46,20 @@ public sealed class RunFolder : IDisposable
     public string Id => Manifest.Run;
 
     /// <summary>The campaign that the run computes.</summary>
-    public Campaign Campaign { get; }
+    /// <exception cref="RunFolderException">The folder is a copy of a campaign of another version.</exception>
+    public Campaign Campaign => _campaign ?? Bind(FullPath, Manifest, _catalog);
+
+    /// <summary>True if <see cref="Campaign"/> is available.</summary>
+    public bool CanCompute => _campaign is not null;
+
+    /// <summary>True if the reports of this attempt have been written or fetched.</summary>
+    public bool HasRecord => Manifest.Files?.ContainsKey(RunLayout.Report) == true;
 
     /// <summary>The manifest, as it was last read or saved.</summary>
     public RunManifest Manifest { get; private set; }
 
     /// <summary>The cells of the campaign.</summary>
-    public CellGrid Grid { get; }
+    public CellGrid Grid => field ??= new CellGrid(Campaign.Sweep, Campaign.Seed);
 
     /// <summary>The counter of the run's work, which <see cref="End"/> records in the manifest.</summary>
     public WorkMeter Work { get; } = new();
@@ -67,7 +79,12 @@ public sealed class RunFolder : IDisposable
         _digest ??= SweepDigest.ReadAsync(Campaign, Read().ToAsyncEnumerable()).GetAwaiter().GetResult();
 
     /// <summary>SHA-256 of the binary form of the results, in cell order.</summary>
-    public string ResultHash => Digest.Hash;
+    /// <remarks>A cluster's results need no digest, because the cluster has decided.</remarks>
+    public string ResultHash =>
+        _digest is null && Manifest.Cluster is not null ? _hash ??= CellResult.Hash(Read()) : Digest.Hash;
+
+    /// <summary>The advice that follows the name of a damaged file.</summary>
+    internal string Repair => RunCompatibility.DescribeRepair(Manifest, _catalog);
 
     private ResultStore Store => _files ?? throw new InvalidOperationException($"{Id} has only its shortlist");
 
@@ -77,48 +94,58 @@ public sealed class RunFolder : IDisposable
     /// <summary>The stress map if this instance has computed or downloaded it, or null.</summary>
     internal byte[]? MapBytes { get; set; }
 
-    /// <summary>
-    /// Creates a run folder atomically. Other processes never see it incomplete, and only one of several that request
-    /// the same name succeeds.
-    /// </summary>
+    /// <summary>Creates the folder of a run that starts now, and locks it.</summary>
     /// <param name="root">The folder that contains the runs.</param>
     /// <param name="id">The name of the folder, or null for the campaign's name with the next free number.</param>
     /// <param name="campaign">The campaign.</param>
     /// <param name="blockPaths">The number of paths in a block.</param>
     /// <param name="nowUtc">The current time.</param>
     /// <param name="origin">The cluster that computes the results, or null for a local run.</param>
-    /// <exception cref="RunFolderException">
-    /// The folder exists, or this process cannot read the results of the cluster.
+    /// <exception cref="RunFolderException">The folder exists, or the cluster has another build of a plug-in.
     /// </exception>
     public static RunFolder Create(
         string root, string? id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin? origin = null)
     {
-        Directory.CreateDirectory(root);
-        var draft = Path.Combine(root, $".{Guid.NewGuid():N}.partial");
-        var manifest = RunManifest.Create(id, campaign, blockPaths, nowUtc, origin);
-        Directory.CreateDirectory(draft);
-        RunLock? runLock = null;
-        try
-        {
-            RunInputs.Write(draft, campaign);
-            runLock = RunLock.Acquire(draft, manifest.Run);
-            var name = ClaimName(root, id, campaign.Name, candidate =>
-            {
-                WriteManifest(draft, manifest with { Run = candidate });
-                runLock.MoveFolder(Path.Combine(root, candidate));
-            });
-            return new RunFolder(Path.Combine(root, name), campaign, manifest with { Run = name }) { _lock = runLock };
-        }
-        catch
-        {
-            runLock?.Dispose();
-            if (Directory.Exists(draft))
-            {
-                Directory.Delete(draft, recursive: true);
-            }
+        var columns = RunColumns.From(campaign);
+        var draft = new RunDraft(
+            RunManifest.Create(id, campaign, blockPaths, nowUtc, origin), RunInputs.From(campaign),
+            RecordFile.From(columns));
+        var (manifest, runLock) = draft.Publish(root, id);
+        var path = Path.Combine(root, manifest.Run);
+        return new RunFolder(path, manifest, columns, campaign.Catalog, campaign) { _lock = runLock };
+    }
 
-            throw;
-        }
+    /// <summary>Creates and locks the folder into which a campaign of any version is fetched from its cluster.
+    /// </summary>
+    /// <param name="root">The folder that contains the runs.</param>
+    /// <param name="source">The campaign.</param>
+    /// <exception cref="RunFolderException">The folder exists, or the results cannot be named.</exception>
+    public static async Task<RunFolder> CreateCopyAsync(string root, RunRecord source)
+    {
+        var columns = await source.GetColumnsAsync();
+        var inputs = await source.ReadInputsAsync();
+        var campaign = await source.TryBindAsync();
+
+        // Names that were derived for another version are not stored, because a later migration may do better.
+        var names = await source.ReadAsync(RunLayout.Columns) is { } stored
+            ? RecordFile.From(RunLayout.Columns, stored)
+            : null;
+        var started = source.Manifest with
+        {
+            Seed = columns.Seed,
+            Paths = columns.Paths,
+            Plugins = campaign is null ? null : RunCompatibility.GetPlugins(campaign, origin: null),
+            Tables = RunTable.List(inputs, campaign),
+            State = "running",
+            Reason = null,
+            ResultHash = null,
+        };
+        var draft = new RunDraft(started, inputs, names ?? (campaign is null ? null : RecordFile.From(columns)));
+        var (manifest, runLock) = draft.Publish(root, source.Id);
+        return new RunFolder(Path.Combine(root, source.Id), manifest, columns, source.Catalog, campaign)
+        {
+            _lock = runLock,
+        };
     }
 
     /// <summary>Creates an in-memory run for results that a cluster has computed.</summary>
@@ -130,31 +157,34 @@ public sealed class RunFolder : IDisposable
     /// <param name="digest">The results.</param>
     public static RunFolder CreateInMemory(
         string id, Campaign campaign, int blockPaths, DateTime nowUtc, RunOrigin origin, SweepDigest digest) =>
-        new(null, campaign, RunManifest.Create(id, campaign, blockPaths, nowUtc, origin)) { _digest = digest };
+        new(null, RunManifest.Create(id, campaign, blockPaths, nowUtc, origin), null, campaign.Catalog, campaign)
+        {
+            _digest = digest,
+        };
 
-    /// <summary>Opens a folder.</summary>
+    /// <summary>Opens a folder in order to compute.</summary>
     /// <param name="path">The folder.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
     /// <param name="repair">True to treat damaged results as missing, so that resuming computes them again.</param>
     /// <exception cref="RunFolderException">
-    /// The folder is not a run folder, is damaged, has another schema version or contains an invalid campaign.
+    /// The folder is not a run folder, is damaged or was computed by another version.
     /// </exception>
-    public static async Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool repair = false)
+    public static Task<RunFolder> OpenAsync(string path, ComponentCatalog catalog, bool repair = false)
     {
         var manifest = RunManifest.Read(Path.Combine(path, RunLayout.Manifest));
-        RunCompatibility.CheckPlugins(manifest, catalog);
-        var campaign = RunInputs.Read(path, manifest.InputHash, catalog);
-        RunCompatibility.CheckLayout(manifest, campaign);
-        var folder = new RunFolder(path, campaign, manifest);
-        await folder.Store.LoadAsync(repair);
+        RunLayout.RejectLinks(path);
+        var campaign = Bind(path, manifest, catalog);
+        return new RunFolder(path, manifest, RunColumns.From(campaign), catalog, campaign).LoadAsync(repair);
+    }
 
-        // Reading a large run takes minutes, so its hash is otherwise checked while its results are used.
-        if ((folder.Store.HoldsResults || repair) && manifest.State == "completed")
-        {
-            folder.CheckAll(repair);
-        }
-
-        return folder;
+    /// <summary>Opens the copy of a campaign of any version, to fetch its missing and damaged results.</summary>
+    /// <param name="copy">The folder.</param>
+    /// <param name="source">The campaign on its cluster.</param>
+    public static async Task<RunFolder> OpenCopyAsync(FolderRecord copy, RunRecord source)
+    {
+        var columns = await source.GetColumnsAsync();
+        var folder = new RunFolder(copy.Folder, copy.Manifest, columns, copy.Catalog, await copy.TryBindAsync());
+        return await folder.LoadAsync(repair: true);
     }
 
     /// <summary>
@@ -182,7 +212,12 @@ public sealed class RunFolder : IDisposable
     /// <exception cref="IOException">The disk is full. Results that were stored earlier remain intact.</exception>
     public void Add(IReadOnlyList<CellResult> results)
     {
-        _digest = results.Count > 0 ? null : _digest;
+        if (results.Count > 0)
+        {
+            _digest = null;
+            _hash = null;
+        }
+
         Store.Add(results);
     }
 
@@ -217,8 +252,39 @@ public sealed class RunFolder : IDisposable
         _lock = RunLock.Acquire(FullPath, Id);
         Store.Recover();
         RunAttempt[] attempts = [.. Manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
-        Save(Manifest with { State = "running", Reason = null, Attempts = attempts });
+        Save(Manifest.WithoutReports() with { State = "running", Reason = null, Attempts = attempts });
     }
+
+    /// <summary>Stores the record of a run that is about to end as completed. It replaces any earlier one.</summary>
+    /// <param name="files">The files.</param>
+    /// <param name="reason">The verdict that they state.</param>
+    public void SaveRecord(IEnumerable<RecordFile> files, StatusReason reason)
+    {
+        var written = SaveFiles(files, AtomicFile.Write);
+        foreach (var stale in RunLayout.FinalFiles.Except(written).Select(FindFile).OfType<string>())
+        {
+            File.Delete(stale);
+        }
+
+        _recordedReason = reason;
+    }
+
+    /// <summary>Adds a file to the record of a completed run, or replaces one.</summary>
+    /// <exception cref="RunFolderException">Another process writes this run right now.</exception>
+    /// <exception cref="FileInUseException">The file was in use, and was saved under another name.</exception>
+    public void AmendRecord(RecordFile file)
+    {
+        if (_lock is null)
+        {
+            _lock = RunLock.Acquire(FullPath, Id);
+            Manifest = RunManifest.Read(Path.Combine(FullPath, RunLayout.Manifest));
+        }
+
+        SaveFiles([file], AtomicFile.WriteResult);
+    }
+
+    /// <summary>Returns the run as its readers see it now.</summary>
+    public FolderRecord ToRecord() => new(FullPath, Manifest, _catalog);
 
     /// <summary>Resumes the run, unless this instance already holds its lock.</summary>
     /// <exception cref="RunFolderException">Another process writes this run right now.</exception>
@@ -247,21 +313,24 @@ public sealed class RunFolder : IDisposable
     /// <param name="state">interrupted, cancelled or completed.</param>
     /// <param name="seconds">How long the attempt ran.</param>
     /// <param name="disputedCells">The number of disputed cells; null keeps the number in the manifest.</param>
-    public void End(string state, double seconds, long? disputedCells = null)
+    /// <param name="reason">The verdict of a cluster, or null for that of the record that was saved.</param>
+    public void End(string state, double seconds, long? disputedCells = null, StatusReason? reason = null)
     {
         var disputed = disputedCells ?? Manifest.DisputedCells;
         var hash = state == "completed" ? ResultHash : null;
-        var evidence = hash is null ? null : StoredDecision.ReadOrPending(this, hash);
-        var assessment = evidence is null ? null : Digest.Decision.Assess(evidence, isFinished: true, disputedCells: 0);
         var last = Manifest.Attempts[^1] with
         {
             Seconds = Math.Round(seconds, 3),
             CellsComputed = Count - Manifest.Attempts[^1].CellsKnown,
         };
-        Save(Manifest with
+        var recorded = _recordedReason ?? Manifest.Reason ?? StatusReason.Unfinished;
+        var final = (reason ?? recorded).GivenProgress(hash is not null, disputed);
+
+        // Reports that state another verdict, such as a pass before a dispute, are no part of the record.
+        Save((final == recorded ? Manifest : Manifest.WithoutReports()) with
         {
             State = state,
-            Reason = (assessment?.Reason ?? StatusReason.Unfinished).GivenProgress(hash is not null, disputed),
+            Reason = final,
             ResultHash = hash,
             DisputedCells = disputed,
             Attempts = [.. Manifest.Attempts.SkipLast(1), last],
@@ -304,45 +373,33 @@ public sealed class RunFolder : IDisposable
         _lock = null;
     }
 
-    /// <summary>Moves a draft folder to the requested name or to the first free one, and returns that name.</summary>
-    /// <param name="root">The folder that contains the runs.</param>
-    /// <param name="id">The requested name, or null for the campaign's name with the next free number.</param>
-    /// <param name="campaignName">The name of the campaign.</param>
-    /// <param name="moveDraft">Moves the draft. A run folder is never empty, so moving onto one fails.</param>
-    private static string ClaimName(string root, string? id, string campaignName, Action<string> moveDraft)
+    private static Campaign Bind(string path, RunManifest manifest, ComponentCatalog catalog) =>
+        RunCompatibility.Bind(manifest, catalog, path, () => RunInputs.Read(path, manifest.InputHash));
+
+    private async Task<RunFolder> LoadAsync(bool repair)
     {
-        for (var number = 1; ; number++)
+        await Store.LoadAsync(repair);
+
+        // Reading a large run takes minutes, so its hash is otherwise checked while its results are used.
+        if ((Store.HoldsResults || repair) && Manifest.IsFinished)
         {
-            var name = id ?? SafeName.AppendNumber(campaignName, number);
-            if (OperatingSystem.IsWindows() && SafeName.IsReservedOnWindows(name))
-            {
-                throw new RunFolderException($"Windows allows no folder named '{name}'; choose another name with --id");
-            }
-
-            var path = Path.Combine(root, name);
-            if (id is null && Directory.Exists(path))
-            {
-                continue;
-            }
-
-            try
-            {
-                moveDraft(name);
-                return name;
-            }
-            catch (IOException) when (Directory.Exists(path) || File.Exists(path))
-            {
-                if (id is not null)
-                {
-                    throw new RunFolderException(
-                        $"{path} exists; resume it with 'scenariogrid resume {id}' or choose another name with --id");
-                }
-            }
+            CheckAll(repair);
         }
+
+        return this;
     }
 
-    private static void WriteManifest(string folder, RunManifest manifest) =>
-        AtomicFile.Write(Path.Combine(folder, RunLayout.Manifest), stream => stream.Write(manifest.ToBytes()));
+    /// <summary>Writes files, lists their checksums in the manifest, and returns their names.</summary>
+    private List<string> SaveFiles(IEnumerable<RecordFile> files, Action<string, Action<Stream>> write)
+    {
+        var written = files.ToDictionary(file => file.Name, file => file.Save(FullPath, write));
+        lock (_manifestLock)
+        {
+            Save(Manifest.WithFiles(written));
+        }
+
+        return [.. written.Keys];
+    }
 
     /// <summary>
     /// Verifies the hash of all results. A mismatch does not show which results are wrong, so a repair discards all of
@@ -356,10 +413,11 @@ public sealed class RunFolder : IDisposable
         }
         catch (RunFolderException) when (repair)
         {
-            if (Count == Grid.Count)
+            if (Count == Manifest.Cells)
             {
                 Store.MarkAllDamaged();
                 _digest = null;
+                _hash = null;
             }
         }
     }
@@ -383,7 +441,7 @@ public sealed class RunFolder : IDisposable
             Manifest = manifest;
             if (!IsInMemory)
             {
-                WriteManifest(FullPath, manifest);
+                manifest.Write(FullPath);
             }
         }
     }

@@ -13,8 +13,9 @@ namespace ScenarioGrid.Runs;
 /// <summary>The metadata of a run, stored as <c>manifest.json</c> in its folder.</summary>
 public sealed record RunManifest
 {
-    /// <summary>The version of the run folder layout that this program reads and writes.</summary>
-    public const int CurrentSchema = 2;
+    /// <summary>The version of the run folder layout that this program writes. It reads the earlier ones too.</summary>
+    /// <remarks>It is also the version of the files that <see cref="Files"/> lists, apart from report.json.</remarks>
+    public const int CurrentSchema = 3;
 
     public int Schema { get; init; } = CurrentSchema;
 
@@ -22,6 +23,7 @@ public sealed record RunManifest
 
     public required string Campaign { get; init; }
 
+    /// <summary>The <see cref="RunVersion"/> that computes the run.</summary>
     public required string Engine { get; init; }
 
     /// <summary>The plug-ins whose kinds the campaign uses, or null if it uses none.</summary>
@@ -89,6 +91,10 @@ public sealed record RunManifest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PhaseWork>? Phases { get; init; }
 
+    /// <summary>The checksum of each file of the record, by name. It is null before schema 3, which has none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, string>? Files { get; init; }
+
     /// <summary>Returns the names of the files from which the tables were made.</summary>
     public IEnumerable<string> ListInputs() => (Tables ?? []).SelectMany(table => table.Files);
 
@@ -105,34 +111,62 @@ public sealed record RunManifest
     }
 
     /// <summary>Reads a manifest file.</summary>
-    /// <exception cref="RunFolderException">The file is missing, is damaged or has another schema version.</exception>
-    public static RunManifest Read(string path)
+    /// <exception cref="RunFolderException">The file is missing, is damaged or has a newer schema.</exception>
+    public static RunManifest Read(string path) => ReadUnlessDamaged(path) ?? throw new RunFolderException(
+        File.Exists(path)
+            ? $"{path}: the manifest is truncated or damaged; start the campaign again into a new folder"
+            : $"{Path.GetDirectoryName(path)} is not a run folder: it has no manifest.json");
+
+    /// <summary>Refuses a record that a later release has written in a format that this one does not know.</summary>
+    /// <param name="subject">The file or the campaign.</param>
+    /// <param name="schema">The version of its format.</param>
+    /// <param name="engine">The version that wrote it.</param>
+    public static void CheckSchema(string subject, int schema, string engine)
     {
-        try
+        if (schema > CurrentSchema)
         {
-            using var text = JsonDocument.Parse(BoundedFile.ReadAllBytes(path));
-            var schema = text.RootElement.GetProperty("schema").GetInt32();
-            return schema switch
-            {
-                CurrentSchema => text.Deserialize(ManifestJson.Default.RunManifest)!,
-                > CurrentSchema => throw new RunFolderException(
-                    $"{path}: schema {schema} is newer than this version reads ({CurrentSchema}); "
-                    + "use a newer scenariogrid"),
-                _ => throw new RunFolderException(
-                    $"{path}: schema {schema} is older than this version reads ({CurrentSchema}); run the "
-                    + "campaign.yaml in that folder again, or use the version of scenariogrid that wrote it"),
-            };
-        }
-        catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException
-            or FileNotFoundException or DirectoryNotFoundException)
-        {
-            throw new RunFolderException(e is JsonException or KeyNotFoundException or InvalidOperationException
-                ? $"{path}: the manifest is truncated or damaged; start the campaign again into a new folder"
-                : $"{Path.GetDirectoryName(path)} is not a run folder: it has no manifest.json");
+            throw new RunFolderException($"{subject}: schema {schema} is newer than this version reads "
+                + $"({CurrentSchema}); use scenariogrid {engine.Split('+')[0]} or later");
         }
     }
 
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, ManifestJson.Default.RunManifest);
+
+    /// <summary>Returns the manifest with the checksums of further or newer files.</summary>
+    internal RunManifest WithFiles(IEnumerable<KeyValuePair<string, string>> checksums)
+    {
+        var all = checksums.UnionBy(Files ?? checksums, file => file.Key).ToDictionary();
+        return this with { Files = new SortedDictionary<string, string>(all, StringComparer.Ordinal) };
+    }
+
+    /// <summary>Returns the manifest of a run whose record has only its columns.</summary>
+    internal RunManifest WithoutReports() => this with
+    {
+        Schema = CurrentSchema, Files = Files?.Where(file => file.Key == RunLayout.Columns).ToDictionary() ?? [],
+    };
+
+    /// <summary>Writes the manifest into a run folder.</summary>
+    internal void Write(string folder) =>
+        AtomicFile.Write(Path.Combine(folder, RunLayout.Manifest), stream => stream.Write(ToBytes()));
+
+    /// <summary>Reads a manifest file. Returns null if it is missing or damaged.</summary>
+    /// <exception cref="RunFolderException">It has a newer schema.</exception>
+    internal static RunManifest? ReadUnlessDamaged(string path)
+    {
+        try
+        {
+            using var text = JsonDocument.Parse(BoundedFile.ReadAllBytes(path));
+            var root = text.RootElement;
+            CheckSchema(path, root.GetProperty("schema").GetInt32(), root.FindText("engine") ?? "that wrote it");
+            var manifest = text.Deserialize(ManifestJson.Default.RunManifest)!;
+            return manifest with { Reason = manifest.Reason ?? StoredStatus.FindReason(root.FindText("status")) };
+        }
+        catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException
+            or FormatException or FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Creates the manifest of a run that starts now. See <see cref="RunFolder.Create"/>.</summary>
     internal static RunManifest Create(
@@ -140,15 +174,15 @@ public sealed record RunManifest
     {
         Run = id ?? "",
         Campaign = campaign.Name,
-        Engine = origin?.Engine ?? EngineVersion.Compute(campaign.Catalog),
+        Engine = origin?.Engine ?? RunVersion.Compute(campaign.Catalog),
         Plugins = RunCompatibility.GetPlugins(campaign, origin),
-        Layout = RunCompatibility.GetLayout(id ?? campaign.Name, campaign, origin),
+        Layout = ResultLayout.ComputeHash(campaign),
         Seed = campaign.Seed,
         Paths = campaign.Paths,
         Cells = new CellGrid(campaign.Sweep, campaign.Seed).Count,
         BlockPaths = blockPaths,
         InputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text)),
-        Tables = RunTable.List(campaign),
+        Tables = RunTable.List(RunInputs.From(campaign), campaign),
         Machine = origin is null ? RunFolder.MachineText : $"cluster {origin.Cluster}",
         Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
         State = "running",
@@ -164,12 +198,16 @@ public sealed record RunManifest
 public sealed record RunAttempt(string StartedUtc, double? Seconds, long CellsKnown, long CellsComputed)
 {
     /// <summary>Creates an attempt that starts now.</summary>
-    internal static RunAttempt Start(DateTime nowUtc, long cellsKnown) =>
+    public static RunAttempt Start(DateTime nowUtc, long cellsKnown) =>
         new(nowUtc.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture), null, cellsKnown, 0);
 }
 
 /// <summary>An error in a run folder. The message is one line that can be shown to the user.</summary>
-public sealed class RunFolderException(string message) : Exception(message);
+public sealed class RunFolderException(string message) : Exception(message)
+{
+    /// <summary>True if the run is intact, but another version has computed it.</summary>
+    public bool IsOfOtherVersion { get; init; }
+}
 
 [JsonSourceGenerationOptions(
     WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

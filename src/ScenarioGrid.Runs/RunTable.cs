@@ -10,13 +10,16 @@ namespace ScenarioGrid.Runs;
 public sealed record RunTable(string Hash, string Content, IReadOnlyList<string> UsedBy, IReadOnlyList<string> Files)
 {
     /// <summary>Lists the tables of a campaign, or returns null if it has none.</summary>
-    internal static RunTable[]? List(Campaign campaign) =>
-        campaign.Tables.All.Count == 0 ? null : [.. campaign.Tables.All.Select(table => Create(campaign, table.Hash))];
+    /// <param name="inputs">The campaign's text and tables.</param>
+    /// <param name="campaign">The campaign, or null if this version cannot bind it.</param>
+    internal static RunTable[]? List(RunInputs inputs, Campaign? campaign) => inputs.Tables.All.Count == 0
+        ? null
+        : [.. inputs.Tables.All.Select(table => Create(inputs.Text, campaign, table.Hash))];
 
-    private static RunTable Create(Campaign campaign, string hash)
+    private static RunTable Create(string text, Campaign? campaign, string hash)
     {
-        var uses = campaign.Inputs.Where(input => input.Hash == hash).ToList();
-        var content = uses.Count == 0 ? "unused" : uses[0].Summary.Content;
-        return new RunTable(hash, content, [.. uses.Select(use => use.Name)], TableSources.Find(campaign.Text, hash));
+        var uses = campaign?.Inputs.Where(input => input.Hash == hash).ToList() ?? [];
+        var content = uses.FirstOrDefault()?.Summary.Content ?? (campaign is null ? "unknown" : "unused");
+        return new RunTable(hash, content, [.. uses.Select(use => use.Name)], TableSources.Find(text, hash));
     }
 }

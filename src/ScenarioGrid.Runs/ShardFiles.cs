@@ -2,9 +2,12 @@ namespace ScenarioGrid.Runs;
 
 /// <summary>The files of a run's shards: a journal while a shard is incomplete, then a Parquet part.</summary>
 /// <param name="runPath">The run's folder.</param>
-/// <param name="shards">The number of shards of the run.</param>
-internal sealed class ShardFiles(string runPath, int shards)
+/// <param name="cells">The number of cells of the run.</param>
+internal sealed class ShardFiles(string runPath, long cells)
 {
+    /// <summary>The number of shards.</summary>
+    public int Count => CountShards(cells);
+
     /// <summary>The folder that contains the journals.</summary>
     public string JournalFolder => Path.Combine(runPath, "journal");
 
@@ -32,6 +35,27 @@ internal sealed class ShardFiles(string runPath, int shards)
         }
     }
 
+    /// <summary>Returns the number of shards of a number of cells.</summary>
+    public static int CountShards(long cells) => (int)((cells + RunFolder.CellsPerShard - 1) / RunFolder.CellsPerShard);
+
+    /// <summary>Returns the number of cells in a shard.</summary>
+    public int CountCells(int shard) =>
+        (int)Math.Min(RunFolder.CellsPerShard, cells - (long)shard * RunFolder.CellsPerShard);
+
+    /// <summary>Counts the cells that have a result. It reads only the journals.</summary>
+    public long CountResults()
+    {
+        // Read the journals first, because a running process may replace a journal with a Parquet file meanwhile.
+        var counts = FindJournals().ToDictionary(
+            shard => shard, shard => Journal.Read(GetJournalPath(shard)).Results.DistinctBy(r => r.Cell).Count());
+        foreach (var shard in FindParts())
+        {
+            counts[shard] = CountCells(shard);
+        }
+
+        return counts.Values.Sum(count => (long)count);
+    }
+
     private static string[] ListFiles(string folder, string pattern)
     {
         try
@@ -49,7 +73,7 @@ internal sealed class ShardFiles(string runPath, int shards)
     {
         foreach (var file in ListFiles(folder, prefix + "*" + suffix))
         {
-            if (int.TryParse(Path.GetFileName(file)[prefix.Length..^suffix.Length], out var shard) && shard < shards)
+            if (int.TryParse(Path.GetFileName(file)[prefix.Length..^suffix.Length], out var shard) && shard < Count)
             {
                 yield return shard;
             }

@@ -8,8 +8,6 @@ namespace ScenarioGrid.Runs;
 /// <summary>The stress map of a run. It is computed after the decision, and stored apart from the evidence.</summary>
 public static class StoredMap
 {
-    private const string FileName = "map.bin";
-
     private static readonly JsonSerializerOptions Format = new()
     {
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals, IgnoreReadOnlyProperties = true,
@@ -21,6 +19,10 @@ public static class StoredMap
     public static byte[] Write(StressMap? map, string resultHash) =>
         Checksum.Prepend(JsonSerializer.SerializeToUtf8Bytes(map, Format), resultHash);
 
+    /// <summary>Reads the output of <see cref="Write"/>. Returns null if it is damaged or has no map.</summary>
+    public static StressMap? Read(byte[] map, string resultHash) =>
+        Checksum.Verify(map, resultHash) is { } json ? Parse(json) : null;
+
     /// <summary>Keeps the output of <see cref="Write"/>, and stores it unless the run is only in memory.</summary>
     public static void Save(RunFolder folder, byte[] map)
     {
@@ -31,22 +33,21 @@ public static class StoredMap
         }
     }
 
-    /// <summary>Returns true if a map was computed for an outcome, or if it was found to have none.</summary>
-    public static bool IsSettled(RunFolder folder, RunOutcome outcome) =>
-        outcome.Map is not null || (ReadJson(folder, outcome) is { } json && Parse(json) is null);
+    /// <summary>Returns true if a completed run has its map, or was found to have none.</summary>
+    public static bool IsSettled(RunFolder folder) => ReadJson(folder, folder.Manifest.ResultHash ?? "") is not null;
 
     /// <summary>Reads the map. Returns null if it is missing or damaged, or belongs to another outcome.</summary>
     internal static StressMap? Read(RunFolder folder, RunOutcome outcome)
     {
-        var map = ReadJson(folder, outcome) is { } json ? Parse(json) : null;
+        var map = ReadJson(folder, outcome.Provenance.ResultHash) is { } json ? Parse(json) : null;
         var reported = outcome.Frontier.FindReported(outcome.Campaign.Current);
         return reported is not null && map?.Settings.SequenceEqual(reported.Settings) == true ? map : null;
     }
 
     private static StressMap? Parse(byte[] json) => JsonSerializer.Deserialize<StressMap>(json, Format);
 
-    private static byte[]? ReadJson(RunFolder folder, RunOutcome outcome) =>
-        Checksum.Verify(folder.MapBytes ?? GetFile(folder).Read() ?? [], outcome.Provenance.ResultHash);
+    private static byte[]? ReadJson(RunFolder folder, string resultHash) =>
+        Checksum.Verify(folder.MapBytes ?? GetFile(folder).Read() ?? [], resultHash);
 
-    private static ChecksummedFile GetFile(RunFolder folder) => new(folder, FileName, folder.Manifest.InputHash);
+    private static ChecksummedFile GetFile(RunFolder folder) => new(folder, RunLayout.Map, folder.Manifest.InputHash);
 }

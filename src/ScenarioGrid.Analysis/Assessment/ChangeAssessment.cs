@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
@@ -35,7 +34,8 @@ public sealed record ChangeAssessment(IReadOnlyList<ComparedMeasure> Measures, I
     {
         ArgumentNullException.ThrowIfNull(from);
         ArgumentNullException.ThrowIfNull(to);
-        var names = GetCriteria(from.Campaign).Concat(GetCriteria(to.Campaign))
+        var names = from.Columns.Criteria.Concat(to.Columns.Criteria)
+            .Select(criterion => (criterion.Measure, criterion.Statistic))
             .Concat(limits.Select(limit => (limit.Measure, limit.Statistic)))
             .Distinct();
         var measures = names.Select(name => ComparedMeasure.Compute(from, to, name.Measure, name.Statistic))
@@ -46,8 +46,4 @@ public sealed record ChangeAssessment(IReadOnlyList<ComparedMeasure> Measures, I
             limit.Evaluate(measures.First(m => m.Measure == limit.Measure && m.Statistic == limit.Statistic)));
         return new ChangeAssessment(measures, [.. verdicts]);
     }
-
-    private static IEnumerable<(string Measure, string Statistic)> GetCriteria(Campaign campaign) =>
-        campaign.CriterionStatistics()
-            .Select(index => (campaign.Measures[index.Measure].Name, campaign.Statistics[index.Statistic]));
 }

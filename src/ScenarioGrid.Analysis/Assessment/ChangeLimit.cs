@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Statistics;
@@ -29,12 +29,12 @@ public sealed record ChangeLimit(
 
     /// <summary>Parses a condition. If it is invalid, adds an error to the diagnostics and returns null.</summary>
     /// <param name="text">The condition.</param>
-    /// <param name="campaign">The campaign that defines the measures and their units.</param>
+    /// <param name="columns">The measures of the run and their units.</param>
     /// <param name="diagnostics">Receives the errors.</param>
-    public static ChangeLimit? Parse(string text, Campaign campaign, DiagnosticBag diagnostics)
+    public static ChangeLimit? Parse(string text, RunColumns columns, DiagnosticBag diagnostics)
     {
         ArgumentNullException.ThrowIfNull(text);
-        ArgumentNullException.ThrowIfNull(campaign);
+        ArgumentNullException.ThrowIfNull(columns);
         ArgumentNullException.ThrowIfNull(diagnostics);
         var words = text.Split(' ', 3, StringSplitOptions.RemoveEmptyEntries);
         var dot = words.Length == 3 ? words[0].LastIndexOf('.') : -1;
@@ -47,10 +47,9 @@ public sealed record ChangeLimit(
 
         var measure = words[0][..dot];
         var statistic = words[0][(dot + 1)..];
-        var index = campaign.IndexOfMeasure(measure);
-        if (index < 0 || !campaign.Statistics.Contains(statistic))
+        if (columns.IndexOfEstimate(measure, statistic) < 0)
         {
-            string[] known = [.. campaign.Measures.SelectMany(m => campaign.Statistics.Select(s => $"{m.Name}.{s}"))];
+            string[] known = [.. columns.Measures.SelectMany(m => columns.Statistics.Select(s => $"{m.Name}.{s}"))];
             diagnostics.Add(Option, Line, Column, "UNKNOWN_MEASURE",
                 $"the run has no {Diagnostic.Quote(words[0])}{Suggestion.Text(words[0], known)}");
             return null;
@@ -59,7 +58,7 @@ public sealed record ChangeLimit(
         // A percentage is relative to the baseline value: a share of 75 % that may fall by 4 % may fall to 72 %.
         var isRelative = words[2].EndsWith('%');
         var amount = new SpecScalar(null, "", Option, Line, Column, words[2][1..].Trim(), true, 0);
-        var unit = isRelative ? Fraction.Info : campaign.GetUnit(index, statistic);
+        var unit = isRelative ? Fraction.Info : columns.GetUnit(measure, statistic);
         if (new ValueReader(diagnostics).ReadQuantity(amount, "the change", unit, out _) is not { } size)
         {
             return null;

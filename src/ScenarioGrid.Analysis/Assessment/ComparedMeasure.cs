@@ -1,6 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Selection;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 
@@ -31,7 +31,7 @@ public sealed record ComparedMeasure(
         }
 
         // The paths of two cells can be paired only if their campaigns have the same seed.
-        var difference = from.Campaign.Seed == to.Campaign.Seed
+        var difference = from.Columns.Seed == to.Columns.Seed
             ? BatchResiduals.Difference(
                 after, to.FindResiduals(measure, statistic), before, from.FindResiduals(measure, statistic))
             : BatchResiduals.Difference(after, null, before, null);
@@ -41,13 +41,13 @@ public sealed record ComparedMeasure(
             difference = Estimate.Unbounded(difference.Value, difference.Paths);
         }
 
-        var campaign = to.Campaign;
-        var index = campaign.IndexOfMeasure(measure);
-        var test = new Difference(after, before, difference, campaign.GetUpperBound(index, statistic));
-        var label = MeasureLabels.Get(campaign, index, statistic);
-        var change = Classify(test, IsLowerBetter(campaign, index, statistic));
+        var columns = to.Columns;
+        var test = new Difference(after, before, difference, columns.GetUpperBound(measure, statistic));
+        var criterion = columns.Criteria.Concat(from.Columns.Criteria).FirstOrDefault(c => c.Is(measure, statistic));
+        var label = criterion?.Label ?? $"{measure}.{statistic}";
+        var change = Classify(test, IsLowerBetter(columns, measure, statistic));
         return new ComparedMeasure(
-            measure, statistic, label, campaign.GetUnit(index, statistic), before, after, difference, change);
+            measure, statistic, label, columns.GetUnit(measure, statistic), before, after, difference, change);
     }
 
     private static Change? Classify(Difference difference, bool? isLowerBetter)
@@ -66,15 +66,8 @@ public sealed record ComparedMeasure(
         return isLower == isLowerBetter ? Selection.Change.Better : Selection.Change.Worse;
     }
 
-    private static bool? IsLowerBetter(Campaign campaign, int measure, string statistic)
-    {
-        var fromObjectives = campaign.Objectives
-            .Where(objective => !objective.IsReportOnly)
-            .Where(objective => objective.Measure == measure && objective.Statistic == statistic)
-            .Select(objective => (bool?)!objective.Maximise);
-        var fromLimits = campaign.Limits
-            .Where(limit => limit.Measure == measure)
-            .Select(limit => (bool?)limit.IsUpper);
-        return fromObjectives.Concat(fromLimits).FirstOrDefault();
-    }
+    private static bool? IsLowerBetter(RunColumns columns, string measure, string statistic) =>
+        columns.Objectives.Where(objective => objective.Is(measure, statistic))
+            .Concat(columns.Limits.Where(limit => limit.Measure == measure))
+            .FirstOrDefault(criterion => criterion.IsLowerBetter is not null)?.IsLowerBetter;
 }

@@ -18,10 +18,6 @@ public sealed record RunOutcome(
     Campaign Campaign, CellGrid Grid, IReadOnlyList<CellResult> Results, Frontier Frontier,
     RunAssessment Assessment, Provenance Provenance)
 {
-    /// <summary>The results of all cells, in cell order. Those of a large sweep are read while they are enumerated.
-    /// </summary>
-    public IEnumerable<CellResult> AllResults { get; init; } = Results;
-
     /// <summary>Quantiles over time for a few cells, starting with the recommended one. May be empty.</summary>
     public IReadOnlyList<CellSeries> Series { get; init; } = [];
 
@@ -37,8 +33,8 @@ public sealed record RunOutcome(
     /// <summary>The simulations after the sweep on which the decision rests.</summary>
     public DecisionEvidence Evidence { get; init; } = DecisionEvidence.None;
 
-    /// <summary>True if the run has completed, but its stored evidence is missing or damaged.</summary>
-    public bool HasLostEvidence { get; init; }
+    /// <summary>The outcomes of the cells that are not on the shortlist, or null if all are.</summary>
+    public OutcomeIndex? Omitted { get; init; }
 
     /// <summary>The stress map of the reported configuration, or null if none was computed.</summary>
     public StressMap? Map { get; init; }

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -57,12 +58,17 @@ public sealed class SweepDecision
         _grid = new CellGrid(campaign.Sweep, campaign.Seed);
         _counts = RunAssessor.Create(campaign, _grid);
         _promising = _grid.Count <= capacity ? null : new Shortlist(campaign, _grid, capacity);
+        Omitted = _promising is null ? null : new OutcomeIndex(campaign, _grid.Count);
         _saltelliCells = _grid is { Design: Design.Saltelli, Count: <= MaxSaltelliCells } ? [] : null;
-        ShortlistBytes = Math.Min(capacity, _grid.Count) * GetCellBytes(campaign);
+        ShortlistBytes = Math.Min(capacity, _grid.Count) * GetCellBytes(campaign)
+            + (_promising is null ? 0 : sizeof(int) * _grid.Count);
     }
 
     /// <summary>The size in bytes of the shortlist once every cell has been added.</summary>
     public long ShortlistBytes { get; }
+
+    /// <summary>The outcomes of all cells, or null if the shortlist has room for every cell.</summary>
+    public OutcomeIndex? Omitted { get; }
 
     /// <summary>True if the shortlist has room for every cell.</summary>
     public bool KeepsAllCells => _promising is null;
@@ -79,8 +85,10 @@ public sealed class SweepDecision
     }
 
     /// <summary>Returns the number of places on the shortlist of a campaign, apart from those of named cells.</summary>
-    public static int GetCapacity(Campaign campaign) =>
-        (int)Math.Max(MinShortlistCells, MaxShortlistBytes / GetCellBytes(campaign));
+    public static int GetCapacity(Campaign campaign) => CountPlaces(GetCellBytes(campaign));
+
+    /// <inheritdoc cref="GetCapacity(Campaign)"/>
+    public static int GetCapacity(RunColumns columns) => CountPlaces(DerivedBytes + columns.ResultBytes);
 
     /// <summary>Creates the decision of a campaign from its results.</summary>
     public static SweepDecision Create(Campaign campaign, IEnumerable<CellResult> results)
@@ -115,7 +123,7 @@ public sealed class SweepDecision
         }
 
         var cell = Frontier.EvaluateCell(_campaign, _grid, result);
-        _counts.Add(cell);
+        Omitted!.Add(cell, result, _counts.Add(cell));
         _promising.Add(result, cell);
         if (cell.IsSwept)
         {
@@ -181,6 +189,8 @@ public sealed class SweepDecision
             ? state.Frontier
             : state.Frontier.AddEffects([.. _saltelliCells.OrderBy(cell => cell.Index)], _grid);
     }
+
+    private static int CountPlaces(long cellBytes) => (int)Math.Max(MinShortlistCells, MaxShortlistBytes / cellBytes);
 
     private static long GetCellBytes(Campaign campaign)
     {

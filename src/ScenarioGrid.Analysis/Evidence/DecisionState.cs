@@ -53,16 +53,6 @@ public sealed class DecisionState
     public DecisionState With(DecisionEvidence evidence) => new(_sweptCampaign, SweepResults, evidence);
 
     /// <summary>Returns the campaign with cells added after all its own.</summary>
-    public static Campaign AddCells(Campaign campaign, IReadOnlyList<double[]> cells)
-    {
-        if (cells.Count == 0)
-        {
-            return campaign;
-        }
-
-        var sweep = campaign.Sweep;
-        var numbers = cells.Select((_, index) => sweep.Cells + sweep.ExtraCells.Count + index);
-        var only = sweep.Only?.Concat(numbers).ToArray();
-        return campaign with { Sweep = sweep with { ExtraCells = [.. sweep.ExtraCells, .. cells], Only = only } };
-    }
+    public static Campaign AddCells(Campaign campaign, IReadOnlyList<double[]> cells) =>
+        cells.Count == 0 ? campaign : campaign with { Sweep = campaign.Sweep.AddCells(cells) };
 }

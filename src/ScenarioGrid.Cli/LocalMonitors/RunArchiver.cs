@@ -1,9 +1,7 @@
-using System.Text;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Runs;
@@ -53,7 +51,7 @@ internal sealed class RunArchiver(ICampaignService service, ComponentCatalog cat
         try
         {
             using var folder = await CreateFolderAsync(status);
-            var run = new RemoteRun(new CampaignClient(service, Caller.Local), folder);
+            var run = new RemoteRun(new RemoteCluster(service, Caller.Local, "this process", catalog), folder);
             var sweep = new FollowedSweep(run, progress: _ => Task.CompletedTask);
             await new RunPipeline(folder, sweep, new SilentScreen()).RunAsync(stop);
         }
@@ -70,9 +68,7 @@ internal sealed class RunArchiver(ICampaignService service, ComponentCatalog cat
         var submission = await service.GetSubmissionAsync(id, Caller.Local);
         var hashes = TableReferences.Find(submission.Text);
         var tables = await TableTransfer.DownloadAsync(service, hashes, id, Caller.Local);
-        var problems = new DiagnosticBag();
-        var campaign = CampaignFile.Read(id, Encoding.UTF8.GetBytes(submission.Text), catalog, problems, tables)
-            ?? throw new RunFolderException(problems.Sorted()[0].ToString());
+        var campaign = new RunInputs(id, submission.Text, tables).Bind(catalog);
         var submitted = DateTimeOffset.FromUnixTimeMilliseconds(status.SubmittedMs).UtcDateTime;
         return RunFolder.Create(root, id, campaign, submission.BlockPaths, submitted);
     }

@@ -7,4 +7,8 @@ internal static class Cancellable
     /// <remarks>An abandoned computation ends with the process. It must not write to a run that is unlocked.</remarks>
     public static Task<T> RunAsync<T>(Func<T> compute, CancellationToken stop) =>
         Task.Run(compute, stop).WaitAsync(stop);
+
+    /// <inheritdoc cref="RunAsync{T}(Func{T}, CancellationToken)"/>
+    public static Task<T> RunAsync<T>(Func<Task<T>> work, CancellationToken stop) =>
+        Task.Run(work, stop).WaitAsync(stop);
 }

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
@@ -11,12 +10,11 @@ internal interface IRunScreen
 
     /// <summary>Shows everything that does not wait for a stress map.</summary>
     /// <param name="run">The run.</param>
-    /// <param name="outcome">Its outcome, or null if the run is unfinished or too large for a report.</param>
     /// <param name="stop">Cancels the operation.</param>
-    Task ShowVerdictAsync(RunFolder run, RunOutcome? outcome, CancellationToken stop);
+    Task ShowVerdictAsync(RunFolder run, CancellationToken stop);
 
-    /// <summary>Waits for the outcome with its stress map, and shows the rest.</summary>
-    Task ShowDetailsAsync(RunFolder run, Task<RunOutcome> mapping);
+    /// <summary>Waits for the stress map.</summary>
+    Task WaitForMapAsync(Task mapping);
 
     /// <summary>Reports a problem that does not affect the verdict.</summary>
     void Warn(string message);

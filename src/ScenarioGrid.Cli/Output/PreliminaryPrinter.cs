@@ -6,7 +6,7 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>Prints the figures of the current configuration and of the proposal to standard error, once each.</summary>
 internal sealed class PreliminaryPrinter(Terminal terminal, RunFolder run)
 {
-    private readonly List<long> _awaited = [.. run.Campaign.FirstCells];
+    private readonly List<long> _awaited = run.CanCompute ? [.. run.Campaign.FirstCells] : [];
 
     /// <summary>Prints the figures that have arrived since the last call.</summary>
     public void PrintNew()

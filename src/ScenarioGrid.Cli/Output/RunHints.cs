@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
@@ -23,21 +22,18 @@ internal static class RunHints
     }
 
     /// <summary>Returns the command that resumes a run, wherever its folder is and with its plug-ins.</summary>
-    public static string FormatResumeCommand(RunFolder folder)
+    public static string FormatResumeCommand(RunFolder folder) => FormatResumeCommand(folder.ToRecord());
+
+    /// <inheritdoc cref="FormatResumeCommand(RunFolder)"/>
+    public static string FormatResumeCommand(FolderRecord run)
     {
-        var plugins = Plugin.FindAll(folder.Campaign.Catalog).SelectMany(p => new[] { "--plugin", p.FullPath });
-        return ShellCommand.Format(["resume", GetShortPath(folder), .. plugins]);
+        var plugins = Plugin.FindAll(run.Catalog).SelectMany(p => new[] { "--plugin", p.FullPath });
+        return ShellCommand.Format(["resume", RunLayout.GetShortPath(run.Folder), .. plugins]);
     }
 
     /// <summary>Returns the path of a run, relative to the working directory if the run lies within it.</summary>
-    public static string GetShortPath(RunFolder folder)
-    {
-        var relative = Path.GetRelativePath(Environment.CurrentDirectory, folder.FullPath);
-        var isWithin = !relative.StartsWith('.') && Path.GetDirectoryName(relative) is { Length: > 0 };
-        return isWithin ? relative : folder.FullPath;
-    }
+    public static string GetShortPath(RunFolder folder) => RunLayout.GetShortPath(folder.FullPath);
 
-    /// <summary>Returns the message for a completed run without usable evidence.</summary>
-    public static string DescribeLostEvidence(RunFolder folder) =>
-        $"{folder.Id} is incomplete: {VerdictText.LostEvidence}; compute it with: {FormatResumeCommand(folder)}";
+    /// <summary>Returns the paths for the commands that a run has stored.</summary>
+    public static RunPlaces GetPlaces(FolderRecord run) => new(RunLayout.GetShortPath(run.Folder), run.Catalog);
 }

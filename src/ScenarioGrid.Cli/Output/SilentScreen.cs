@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
@@ -8,9 +7,9 @@ internal sealed class SilentScreen : IRunScreen
 {
     public bool NeedsMap { get; init; }
 
-    public Task ShowVerdictAsync(RunFolder run, RunOutcome? outcome, CancellationToken stop) => Task.CompletedTask;
+    public Task ShowVerdictAsync(RunFolder run, CancellationToken stop) => Task.CompletedTask;
 
-    public Task ShowDetailsAsync(RunFolder run, Task<RunOutcome> mapping) => mapping;
+    public Task WaitForMapAsync(Task mapping) => mapping;
 
     public void Warn(string message) => Console.Error.WriteLine(message);
 }

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
@@ -10,31 +9,19 @@ internal sealed class TerminalScreen(Terminal terminal, string format) : IRunScr
 {
     public bool NeedsMap => OutcomePrinter.IsForReaders(format);
 
-    public async Task ShowVerdictAsync(RunFolder run, RunOutcome? outcome, CancellationToken stop)
+    public Task ShowVerdictAsync(RunFolder run, CancellationToken stop)
     {
         terminal.HideProgress();
-        if (outcome is null)
-        {
-            await ShowStoredAsync(run, stop);
-        }
-        else
-        {
-            OutcomePrinter.Print(outcome, RunHints.GetShortPath(run), format, terminal);
-        }
+        var record = run.ToRecord();
+        record.Warn = Warn;
+        return OutcomePrinter.PrintAsync(record, format, terminal, stop);
     }
 
-    public Task ShowDetailsAsync(RunFolder run, Task<RunOutcome> mapping)
+    public Task WaitForMapAsync(Task mapping)
     {
-        terminal.ShowWhile("drawing the stress map", () => mapping.GetAwaiter().GetResult());
-        return Task.CompletedTask;
+        terminal.ShowWhile("drawing the stress map", () => Task.WaitAny(mapping));
+        return mapping;
     }
 
     public void Warn(string message) => terminal.WriteMessage(message);
-
-    /// <summary>Prints the results that a run's folder contains.</summary>
-    public async Task ShowStoredAsync(RunFolder run, CancellationToken stop)
-    {
-        var outcome = await Cancellable.RunAsync(() => StoredRun.Analyse(run), stop);
-        OutcomePrinter.Print(outcome, RunHints.GetShortPath(run), format, terminal);
-    }
 }

@@ -62,7 +62,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
 
     /// <summary>Origin of a run that is assembled from the rounds; null for a search in this process.</summary>
     public RunOrigin? Origin => Engine is not null && grid.Embedded is null
-        ? new RunOrigin(grid.Cluster.Address, Engine, Layout: null, CanBeFetched: false)
+        ? new RunOrigin(grid.Cluster.Address, Engine, CanBeFetched: false)
         : null;
 
     /// <summary>Runs a search, and runs it again if a cluster corrects results that the search has used.</summary>
@@ -205,7 +205,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
     private string ComputeId(Campaign round, string? followUp)
     {
         var identity = string.Join('\0', Environment.MachineName, _roundsPath, grid.Cluster.Address,
-            ClusterVersion.Compute(grid.Cluster.Catalog), blockPaths, followUp, round.Text);
+            RunVersion.Compute(grid.Cluster.Catalog), blockPaths, followUp, round.Text);
         return "search-" + RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(identity))[..16];
     }
 
@@ -301,7 +301,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
             return Task.CompletedTask;
         }
 
-        var status = await new RemoteRun(_client, _folders[id]).FollowWithoutReportAsync(ShowAsync, stop);
+        var status = await new RemoteRun(grid.Cluster, _folders[id]).FollowWithoutReportAsync(ShowAsync, stop);
         terminal.HideProgress();
         if (status.DisputedCells > 0)
         {

@@ -9,14 +9,14 @@ namespace ScenarioGrid.Client.Contracts;
 public enum CampaignState
 {
     /// <summary>Cells are being computed or are queued.</summary>
-    Running,
+    Running = 0,
 
     /// <summary>Every cell has a result. The results are being audited, or the decision is being made.</summary>
-    Auditing,
+    Auditing = 1,
 
-    Completed,
+    Completed = 2,
 
-    Cancelled,
+    Cancelled = 3,
 }
 
 /// <summary>The state and progress of a campaign.</summary>

@@ -8,12 +8,12 @@ namespace ScenarioGrid.Client.Contracts;
 public enum Priority
 {
     /// <summary>A quarter of a normal campaign's share.</summary>
-    Low,
+    Low = 0,
 
-    Normal,
+    Normal = 1,
 
     /// <summary>Four times a normal campaign's share.</summary>
-    High,
+    High = 2,
 }
 
 /// <summary>

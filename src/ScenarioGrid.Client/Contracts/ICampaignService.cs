@@ -71,6 +71,14 @@ public interface ICampaignService
     [Alias("Decision")]
     Task<byte[]> GetDecisionAsync(string campaign, Caller caller);
 
+    /// <summary>
+    /// Returns the record of a campaign as a <see cref="Runs.RecordArchive"/>: the names of its results and, once it
+    /// has completed, its reports. The array is empty if there is none.
+    /// </summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
+    [Alias("Record")]
+    Task<byte[]> GetRecordAsync(string campaign, Caller caller);
+
     /// <summary>Returns the stress map of a completed campaign, or no bytes if none was computed.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("Map")]

@@ -10,4 +10,8 @@ public interface ICampaignServiceGrain : ICampaignService, IGrainWithIntegerKey
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN.</exception>
     [Alias("DecisionPart")]
     Task<byte[]> GetDecisionPartAsync(string campaign, int offset, Caller caller);
+
+    /// <summary>Returns a part of the record in the same way.</summary>
+    [Alias("RecordPart")]
+    Task<byte[]> GetRecordPartAsync(string campaign, int offset, Caller caller);
 }

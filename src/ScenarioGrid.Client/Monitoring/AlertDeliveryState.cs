@@ -6,14 +6,14 @@ namespace ScenarioGrid.Client.Monitoring;
 public enum AlertDeliveryState
 {
     /// <summary>The webhook has not accepted the alert yet. Delivery is attempted again.</summary>
-    Pending,
+    Pending = 0,
 
     /// <summary>The webhook has accepted the alert.</summary>
-    Delivered,
+    Delivered = 1,
 
     /// <summary>
     /// The webhook refused the alert repeatedly and accepted a later one, or too many alerts were waiting. A later
     /// alert reports the number of those left out.
     /// </summary>
-    Superseded,
+    Superseded = 2,
 }

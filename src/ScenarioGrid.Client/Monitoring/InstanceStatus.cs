@@ -7,13 +7,13 @@ public enum InstanceCategory
 {
     /// <summary>A lender, an exchange of derivatives, a governor, or any other kind that is not a venue or bridge.
     /// </summary>
-    Protocol,
+    Protocol = 0,
 
     /// <summary>A market in which assets are sold.</summary>
-    Venue,
+    Venue = 1,
 
     /// <summary>A bridge, or a set of signers such as a Safe or a security council.</summary>
-    Bridge,
+    Bridge = 2,
 }
 
 /// <summary>The current state of a registered instance.</summary>

@@ -81,6 +81,9 @@ public sealed class HttpCampaignService : ICampaignService, IDisposable
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) => _http.SendAsync(
         HttpMethod.Get, $"{CampaignPath(campaign)}/decision", null, body => body.ReadAsByteArrayAsync());
 
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) => _http.SendAsync(
+        HttpMethod.Get, $"{CampaignPath(campaign)}/record", null, body => body.ReadAsByteArrayAsync());
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) => _http.SendAsync(
         HttpMethod.Get, $"{CampaignPath(campaign)}/map", null, body => body.ReadAsByteArrayAsync());
 

@@ -87,16 +87,11 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
     public Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller) =>
         _grain.GetResultsAsync(campaign, shard, from, caller);
 
-    public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)
-    {
-        var evidence = new List<byte>();
-        while (await _grain.GetDecisionPartAsync(campaign, evidence.Count, caller) is [_, ..] part)
-        {
-            evidence.AddRange(part);
-        }
+    public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
+        JoinPartsAsync(offset => _grain.GetDecisionPartAsync(campaign, offset, caller));
 
-        return [.. evidence];
-    }
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) =>
+        JoinPartsAsync(offset => _grain.GetRecordPartAsync(campaign, offset, caller));
 
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) => _grain.GetMapAsync(campaign, caller);
 
@@ -193,5 +188,16 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
             throw new LostConnectionException(
                 e is TimeoutException ? "the request timed out" : "no silo accepts the connection");
         }
+    }
+
+    private static async Task<byte[]> JoinPartsAsync(Func<int, Task<byte[]>> readPart)
+    {
+        var bytes = new List<byte>();
+        while (await readPart(bytes.Count) is [_, ..] part)
+        {
+            bytes.AddRange(part);
+        }
+
+        return [.. bytes];
     }
 }

@@ -49,6 +49,9 @@ public sealed class RetryingCampaignService(
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         _retries.CallAsync(() => inner.GetDecisionAsync(campaign, caller));
 
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) =>
+        _retries.CallAsync(() => inner.GetRecordAsync(campaign, caller));
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
         _retries.CallAsync(() => inner.GetMapAsync(campaign, caller));
 

@@ -135,12 +135,7 @@ public sealed record Campaign
         axis.Members.All(member => SlotNames.Find(Instances, member.Owner)?.Fills(member.Field) == true);
 
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
-    public string? GetCellName(long cell) => (Sweep.GetPresetLabel(cell), Current == cell) switch
-    {
-        ({ } preset, true) => $"{preset}, current",
-        (var preset, false) => preset,
-        _ => "current",
-    };
+    public string? GetCellName(long cell) => Sweep.GetCellName(cell, Current);
 
     /// <summary>The stress cases, which exclude the base case.</summary>
     public StressCaseSet StressCases { get; init; } = StressCaseSet.None;

@@ -10,9 +10,9 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// <summary>The identity of the code that determines simulated values.</summary>
 /// <remarks>
 /// A version has the form <c>0.1.0+1a2b3c4d</c>: the release number and a hash of the module ids of the kernel, the
-/// engine and every assembly in the catalog. Analysis, reporting and web code are not part of it. Builds are
-/// deterministic, so the same sources give the same version on every machine. Each plug-in adds a comma and its
-/// <see cref="PluginId"/>, as in <c>0.1.0+1a2b3c4d,Acme.Vaults@9f86d081884c</c>.
+/// engine and every assembly in the catalog but its plug-ins. Analysis, reporting and web code are not part of it.
+/// Builds are deterministic, so the same sources give the same version on every machine. Each plug-in adds a comma and
+/// its <see cref="PluginId"/>, as in <c>0.1.0+1a2b3c4d,Acme.Vaults@9f86d081884c</c>.
 /// </remarks>
 public static class EngineVersion
 {
@@ -22,11 +22,6 @@ public static class EngineVersion
 
     /// <summary>Returns the engine version of a process that uses a catalog.</summary>
     public static string Compute(ComponentCatalog catalog) => Cache.GetValue(catalog, ComputeUncached);
-
-    /// <summary>Returns true if a version recorded in a run denotes the same engine as this process.</summary>
-    /// <param name="recorded">An engine version, or a cluster's version, which appends a dot and a second hash.</param>
-    /// <param name="catalog">The catalog of this process.</param>
-    public static bool Matches(string recorded, ComponentCatalog catalog) => Extract(recorded) == Compute(catalog);
 
     /// <summary>Returns the engine version within a version that is recorded in a run.</summary>
     /// <param name="recorded">An engine version, or a cluster's version, which appends a dot and a second hash.</param>
@@ -68,7 +63,8 @@ public static class EngineVersion
     private static string ComputeUncached(ComponentCatalog catalog)
     {
         var release = typeof(EngineVersion).Assembly.GetName().Version!.ToString(3);
-        var plugins = string.Concat(Plugin.FindAll(catalog).Select(plugin => $",{plugin.Id}"));
-        return $"{release}+{Hash(GetAssemblies(catalog))}{plugins}";
+        var plugins = Plugin.FindAll(catalog);
+        var builtIn = GetAssemblies(catalog).Where(assembly => Plugin.FindAll([assembly]).Count == 0);
+        return $"{release}+{Hash(builtIn)}{string.Concat(plugins.Select(plugin => $",{plugin.Id}"))}";
     }
 }

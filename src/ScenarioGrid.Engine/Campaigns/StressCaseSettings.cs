@@ -73,6 +73,24 @@ public static class StressCaseSettings
         return worst;
     }
 
+    /// <summary>Returns the values in the combined worst case of a cell, or null if it was not evaluated.</summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="getBaseCase">Returns the cell's estimates of the objectives and limits in the base case.</param>
+    /// <param name="stressCases">The same estimates in the stress cases.</param>
+    public static double[]? FindCombined(
+        Campaign campaign, Func<Estimate[]> getBaseCase, IReadOnlyList<Estimate[]> stressCases)
+    {
+        for (var index = 0; index < stressCases.Count; index++)
+        {
+            if (campaign.StressCases.All[index].Settings is null && stressCases[index].Length > 0)
+            {
+                return Get(campaign, index, getBaseCase(), stressCases);
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>Returns true if every level that differs from its base value is known to be more adverse.</summary>
     public static bool HasKnownDirections(StressCaseSet cases, double[] levels) => cases.Axes.Index().All(axis =>
         levels[axis.Index] == cases.BaseValues[axis.Index]

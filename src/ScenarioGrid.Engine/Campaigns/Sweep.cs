@@ -1,22 +1,25 @@
+using System.Text.Json.Serialization;
+
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The sampling design that turns axes into configurations.</summary>
+[JsonConverter(typeof(JsonStringEnumConverter<Design>))]
 public enum Design
 {
     /// <summary>Full factorial grid: every combination of levels.</summary>
-    Grid,
+    Grid = 0,
 
     /// <summary>Scrambled Sobol points.</summary>
-    Sobol,
+    Sobol = 1,
 
     /// <summary>Latin hypercube points.</summary>
-    LatinHypercube,
+    LatinHypercube = 2,
 
     /// <summary>
     /// Saltelli's design for sensitivity analysis. Each pair of Sobol points is followed by one point per axis, which
     /// is the first point with that coordinate taken from the second.
     /// </summary>
-    Saltelli,
+    Saltelli = 3,
 }
 
 /// <summary>The configurations of a campaign: the axes, their sampling design and extra cells for presets.</summary>
@@ -47,6 +50,21 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
 
     /// <summary>The presets in the order of the file.</summary>
     public IReadOnlyList<Preset> Presets { get; init; } = [];
+
+    /// <summary>Returns the sweep with cells added after all its own.</summary>
+    public Sweep AddCells(IReadOnlyList<double[]> cells)
+    {
+        var numbers = cells.Select((_, index) => Cells + ExtraCells.Count + index);
+        return this with { ExtraCells = [.. ExtraCells, .. cells], Only = Only?.Concat(numbers).ToArray() };
+    }
+
+    /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
+    public string? GetCellName(long cell, long? current) => (GetPresetLabel(cell), current == cell) switch
+    {
+        ({ } preset, true) => $"{preset}, current",
+        (var preset, false) => preset,
+        _ => "current",
+    };
 
     /// <summary>Returns a label that names the presets of a cell, or null if it has none.</summary>
     public string? GetPresetLabel(long cell) => Presets.Any(p => p.Cell == cell)

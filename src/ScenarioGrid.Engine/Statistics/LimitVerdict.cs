@@ -4,13 +4,13 @@ namespace ScenarioGrid.Engine.Statistics;
 public enum Verdict
 {
     /// <summary>The whole confidence interval satisfies the limit.</summary>
-    Pass,
+    Pass = 0,
 
     /// <summary>The whole confidence interval violates the limit.</summary>
-    Fail,
+    Fail = 1,
 
     /// <summary>The confidence interval contains the limit, so more paths are needed, or there is no data.</summary>
-    Undecided,
+    Undecided = 2,
 }
 
 /// <summary>The comparison operator of a limit.</summary>

@@ -13,27 +13,27 @@ public enum RunStatus
 {
     /// <summary>The run has not finished, was cancelled, or has cells that could not be computed.</summary>
     [JsonStringEnumMemberName("incomplete")]
-    Incomplete,
+    Incomplete = 0,
 
     /// <summary>Every limit is met at 95 % confidence, and every check holds.</summary>
     [JsonStringEnumMemberName("pass")]
-    Pass,
+    Pass = 1,
 
     /// <summary>A limit is exceeded at 95 % confidence.</summary>
     [JsonStringEnumMemberName("fail")]
-    Fail,
+    Fail = 2,
 
     /// <summary>Neither a pass nor a failure is shown. The <see cref="StatusReason"/> says what is lacking.</summary>
     [JsonStringEnumMemberName("open")]
-    Open,
+    Open = 3,
 
     /// <summary>Silos computed different results for the same cell, and no third silo has decided.</summary>
     [JsonStringEnumMemberName("disputed")]
-    Disputed,
+    Disputed = 4,
 
     /// <summary>The campaign sets no limits, so nothing can pass or fail.</summary>
     [JsonStringEnumMemberName("no-limits")]
-    NoLimits,
+    NoLimits = 5,
 }
 
 /// <summary>Operations on <see cref="RunStatus"/>.</summary>

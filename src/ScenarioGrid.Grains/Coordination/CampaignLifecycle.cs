@@ -145,6 +145,7 @@ internal sealed class CampaignLifecycle(
         {
             writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
             writer.Add(new StoreEffect.Put(StoreKeys.Map(Campaign.Id), audit.Map ?? []));
+            writer.Add([.. audit.Record]);
         }
 
         // After a dispute the cases are kept, so that a retry can settle it.

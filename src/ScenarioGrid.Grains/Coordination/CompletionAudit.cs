@@ -1,6 +1,10 @@
+using System.Text;
+using Microsoft.Extensions.Logging;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
@@ -14,8 +18,11 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <param name="plans">The silo's plans.</param>
 /// <param name="decisions">Does the work after the sweep, or null to judge the sweep alone.</param>
 /// <param name="memory">The budget that the decisions on this silo share, or null for no limit.</param>
+/// <param name="records">The records of campaigns, or null if this silo keeps none.</param>
+/// <param name="log">The silo's log, or null.</param>
 internal sealed class CompletionAudit(
-    IJobStore store, PlanCache plans, IDecisionService? decisions = null, DecisionMemoryBudget? memory = null)
+    IJobStore store, PlanCache plans, IDecisionService? decisions = null, DecisionMemoryBudget? memory = null,
+    RecordStore? records = null, ILogger<CompletionAudit>? log = null)
 {
     private const string WaitingStep = "waiting for memory";
 
@@ -82,22 +89,61 @@ internal sealed class CompletionAudit(
             return outcome;
         }
 
+        return await DecideAsync(campaign, faultySilos.Count, decision, outcome, cases, stop);
+    }
+
+    private async Task<AuditOutcome> DecideAsync(
+        CampaignRecord campaign, int faultySilos, SweepDecision decision, AuditOutcome outcome, ICaseQueue cases,
+        CancellationToken stop)
+    {
         // A retry keeps the evidence for the same results, unless a silo has proved faulty since.
-        var stored = campaign.FaultySilosAtDecision == faultySilos.Count
+        var stored = campaign.FaultySilosAtDecision == faultySilos
             ? (await store.ReadAsync(StoreKeys.Decision(campaign.Id)))[0].Value
             : null;
         var evidence = (stored is null ? null : DecisionFormat.Read(stored, outcome.Hash))
             ?? await decisions!.GatherEvidenceAsync(campaign, decision, cases, stop);
-        assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
+        var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
         var map = assessment.Status == RunStatus.Incomplete
             ? null
             : await decisions!.DrawMapAsync(campaign, decision.GetState(evidence), outcome.Hash, cases, stop);
-        return outcome with
+        outcome = outcome with
         {
             Assessment = assessment,
             Map = map,
             Evidence = DecisionFormat.Write(evidence, outcome.Hash),
         };
+        if (records is null || campaign.Size.RecordBytes == 0)
+        {
+            return outcome;
+        }
+
+        cases.Step = WorkMeter.Report;
+        var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
+        var record = await Task.Factory.StartNew(
+            () => Render(campaign, plan.Campaign, decision, outcome), stop, TaskCreationOptions.LongRunning,
+            TaskScheduler.Default);
+        return outcome with { Record = record is null ? [] : await records.PrepareAsync(campaign.Id, record) };
+    }
+
+    /// <summary>Renders the record from the evidence as it is stored, as a local run does.</summary>
+    private byte[]? Render(CampaignRecord record, Campaign campaign, SweepDecision decision, AuditOutcome audit)
+    {
+        try
+        {
+            var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text));
+            var provenance = new Provenance(
+                record.Id.Split('@')[0], EngineVersion.Extract(record.Engine), inputHash, audit.Hash, "cluster");
+            var evidence = DecisionFormat.Read(audit.Evidence!, audit.Hash)!;
+            var outcome = StoredRun.Complete(decision, evidence, audit.Assessment, provenance);
+            return RecordStore.Complete(
+                campaign, record.Engine, outcome with { Map = StoredMap.Read(audit.Map ?? [], audit.Hash) });
+        }
+        catch (Exception e) when (e is not OutOfMemoryException)
+        {
+            // The verdict stands without its reports. A client of this version writes them, and shows any error.
+            log?.LogError("the reports of campaign {Campaign} cannot be written: {Problem}", record.Id, e.ToString());
+            return null;
+        }
     }
 }
 
@@ -117,4 +163,7 @@ internal sealed record AuditOutcome(
 
     /// <summary>The serialised stress map, or null if there is none.</summary>
     public byte[]? Map { get; init; }
+
+    /// <summary>The effects that store the campaign's reports.</summary>
+    public IReadOnlyList<StoreEffect> Record { get; init; } = [];
 }

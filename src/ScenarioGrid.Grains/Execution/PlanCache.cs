@@ -12,6 +12,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Execution;
 
@@ -133,7 +134,7 @@ public sealed class PlanCache(
 
     private async Task<CachedPlan> FetchAsync(string campaign, string contentHash)
     {
-        var stored = await repository.FindWithSubmissionAsync(campaign, ClusterVersion.Compute(catalog));
+        var stored = await repository.FindWithSubmissionAsync(campaign, RunVersion.Compute(catalog));
         if (stored is not var (record, submission) || record.ContentHash != contentHash)
         {
             throw new GridException(

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Grains.Gateway;
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
     LocalSilo host, StoreMonitor monitor, SpaceReclaimer space, ILogger<CampaignService> log,
-    RequestQueue? queue = null) : ICampaignService
+    RequestQueue? queue = null, RecordStore? records = null) : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int MaxListedCampaigns = 1000;
@@ -56,7 +56,7 @@ internal sealed class CampaignService(
     public async Task<TableChunk> ReadTableAsync(string hash, int offset, string? campaign, Caller caller)
     {
         CheckStore();
-        var record = campaign is null ? null : await GetRecordAsync(campaign, caller);
+        var record = campaign is null ? null : await FindAsync(campaign, caller);
         return await GuardAsync(
             () => campaigns.Tables.ReadAsync(record?.Owner ?? caller.Name, hash, offset, record?.Id));
     }
@@ -71,13 +71,13 @@ internal sealed class CampaignService(
 
     public async Task<CampaignStatus> GetStatusAsync(string campaign, Caller caller)
     {
-        var record = await GetRecordAsync(campaign, caller);
+        var record = await FindAsync(campaign, caller);
         return await GuardAsync(() => BuildStatusAsync(record, caller));
     }
 
     public async Task<CampaignSubmission> GetSubmissionAsync(string campaign, Caller caller)
     {
-        var id = (await GetRecordAsync(campaign, caller)).Id;
+        var id = (await FindAsync(campaign, caller)).Id;
         var submission = (await GuardAsync(() => campaigns.FindWithSubmissionAsync(id, host.Engine)))?.Submission
             ?? throw UnknownCampaign(campaign);
         return submission with { Id = submission.Id is null ? null : CampaignIds.ToVisibleId(id, caller) };
@@ -86,11 +86,17 @@ internal sealed class CampaignService(
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         ReadAsync(campaign, caller, StoreKeys.Decision);
 
+    public async Task<byte[]> GetRecordAsync(string campaign, Caller caller)
+    {
+        var id = (await FindAsync(campaign, caller)).Id;
+        return records is null ? [] : await GuardAsync(() => records.ReadAsync(id));
+    }
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) => ReadAsync(campaign, caller, StoreKeys.Map);
 
     public async Task<ShardPage> GetResultsAsync(string campaign, int shard, long from, Caller caller)
     {
-        var record = await GetRecordAsync(campaign, caller);
+        var record = await FindAsync(campaign, caller);
         if (shard < 0 || shard >= Shard.CountShards(record.Cells) || from < 0)
         {
             throw new GridException(
@@ -113,14 +119,14 @@ internal sealed class CampaignService(
 
     public async Task<LogPage> GetLogAsync(string campaign, long from, Caller caller)
     {
-        var id = (await GetRecordAsync(campaign, caller)).Id;
+        var id = (await FindAsync(campaign, caller)).Id;
         return await GuardAsync(() => campaigns.ReadLogAsync(id, Math.Max(0, from)));
     }
 
     public async Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller)
     {
         RequireRole(caller, Role.Submitter);
-        var id = (await GetRecordAsync(campaign, caller)).Id;
+        var id = (await FindAsync(campaign, caller)).Id;
         await GuardAsync(() => campaigns.CancelAsync(id, reason));
         log.LogInformation("campaign {Campaign} cancelled by {Caller}: {Reason}", id, caller.Name, reason);
         dispatcher.NotifyChanged();
@@ -130,7 +136,7 @@ internal sealed class CampaignService(
     public async Task<CampaignStatus> RetryAsync(string campaign, Caller caller)
     {
         RequireRole(caller, Role.Submitter);
-        var record = await GetRecordAsync(campaign, caller);
+        var record = await FindAsync(campaign, caller);
         if (!await IsEngineAvailableAsync(record.Engine))
         {
             throw new GridException(
@@ -146,7 +152,7 @@ internal sealed class CampaignService(
     public async Task RemoveAsync(string campaign, Caller caller)
     {
         RequireRole(caller, Role.Submitter);
-        var record = await GetRecordAsync(campaign, caller, includeRemoving: true);
+        var record = await FindAsync(campaign, caller, includeRemoving: true);
 
         // A person may have reused the id of a run that a monitor still lists.
         var id = caller.IsMonitor && !record.IsOfMonitor ? throw UnknownCampaign(campaign) : record.Id;
@@ -253,12 +259,16 @@ internal sealed class CampaignService(
             }
 
             var layout = ResultLayout.ComputeHash(plan.Campaign);
+            var columns = records is null || submission.FollowUp is not null
+                ? null
+                : RecordStore.Begin(plan.Campaign, host.Engine);
+            size = columns is null ? size : size.WithRecord(plan);
 
             // The rounds of a search show no preliminary result.
             var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
             response = await StoreAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
-                contentHash, layout, firstCells, caller.IsMonitor));
+                contentHash, layout, firstCells, caller.IsMonitor, columns));
             if (response.IsNew)
             {
                 plans.Add(response.Campaign, contentHash, submission, plan);
@@ -332,7 +342,7 @@ internal sealed class CampaignService(
     /// <summary>Returns a record of a campaign, or no bytes if it does not exist.</summary>
     private async Task<byte[]> ReadAsync(string campaign, Caller caller, Func<string, string> getKey)
     {
-        var record = await GetRecordAsync(campaign, caller);
+        var record = await FindAsync(campaign, caller);
         return (await GuardAsync(() => store.ReadAsync(getKey(record.Id))))[0].Value ?? [];
     }
 
@@ -340,7 +350,7 @@ internal sealed class CampaignService(
     /// Returns a campaign or throws. A campaign that is being removed counts as unknown, except when the removal is
     /// repeated.
     /// </summary>
-    private async Task<CampaignRecord> GetRecordAsync(string campaign, Caller caller, bool includeRemoving = false)
+    private async Task<CampaignRecord> FindAsync(string campaign, Caller caller, bool includeRemoving = false)
     {
         CheckStore();
         var record = await GuardAsync(() => _ids.FindAsync(campaign, caller));

@@ -40,6 +40,11 @@ internal sealed class CampaignServiceGrain(CampaignService service) : Grain, ICa
     public async Task<byte[]> GetDecisionPartAsync(string campaign, int offset, Caller caller) =>
         [.. (await service.GetDecisionAsync(campaign, caller)).Skip(offset).Take(MessageSize.BatchBytes)];
 
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) => service.GetRecordAsync(campaign, caller);
+
+    public async Task<byte[]> GetRecordPartAsync(string campaign, int offset, Caller caller) =>
+        [.. (await service.GetRecordAsync(campaign, caller)).Skip(offset).Take(MessageSize.BatchBytes)];
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
         service.GetMapAsync(campaign, caller);
 

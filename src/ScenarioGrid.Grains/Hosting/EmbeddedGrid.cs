@@ -1,5 +1,6 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
@@ -113,6 +114,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             .UseLocalhostClustering(siloPort: FreePort.Reserve(), gatewayPort: 0)
             .Configure<EndpointOptions>(o => o.AdvertisedIPAddress = IPAddress.Loopback)
             .Configure<SiloConnectionOptions>(RefuseConnections)));
+        builder.Services.RemoveAll<RecordStore>();
     }
 
     public async ValueTask DisposeAsync()

@@ -16,6 +16,7 @@ using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Hosting;
 
@@ -69,6 +70,7 @@ public static class GridHosting
         services.AddSingleton<DecisionMemoryBudget>();
         services.AddSingleton<SpaceReclaimer>();
         services.AddSingleton<IDecisionService, DecisionService>();
+        services.AddSingleton<RecordStore>();
         services.AddSingleton<CompletionAudit>();
         services.AddSingleton<CoordinatorServices>();
         services.AddSingleton<WorkerServices>();
@@ -102,7 +104,7 @@ public static class GridHosting
         var name = services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
         var time = services.GetRequiredService<TimeProvider>();
         var fence = services.GetRequiredService<SiloFence>();
-        return new LocalSilo(name, workers, ClusterVersion.Compute(catalog), fence, time)
+        return new LocalSilo(name, workers, RunVersion.Compute(catalog), fence, time)
         {
             WorkerBytes = services.GetRequiredService<AdmissionLimits>().WorkerBytes ?? WorkerMemory.GetBudget(workers),
         };

@@ -2,9 +2,11 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -44,6 +46,10 @@ public sealed record CampaignRecord(
 
     /// <summary>The reason that the last audit derived from the results.</summary>
     public StatusReason AuditedReason { get; init; }
+
+    /// <summary>The status that was stored before 0.1.0, in place of <see cref="AuditedReason"/>, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? AuditedStatus { get; init; }
 
     /// <summary>
     /// Number of cells that pass every limit and check. Null until the campaign completes, or if it has no limits.
@@ -104,7 +110,7 @@ public sealed record CampaignRecord(
         var failed = counts.GetValueOrDefault(CounterNames.Failed);
         return new CampaignStatus(
             Id, Owner, State, Cells, done, failed, counts, Reason, ResultHash, SubmittedMs, EndedMs, Engine, Priority,
-            Passing, Open, AuditedReason, Layout)
+            Passing, Open, StoredStatus.FindReason(AuditedStatus) ?? AuditedReason, Layout)
         {
             FirstCells = FirstCells,
         };
@@ -158,6 +164,9 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>Memory that the store needs for the cases and the evidence of the whole campaign, in bytes.</summary>
     public long DecisionBytes { get; init; }
 
+    /// <summary>Memory that the store needs for the campaign's record, in bytes.</summary>
+    public long RecordBytes { get; init; }
+
     /// <summary>Number of stress cases. Each has as many path-ticks as the base case.</summary>
     public int StressCases { get; init; }
 
@@ -197,8 +206,22 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
         };
     }
 
-    /// <summary>Returns the memory that the store needs for a number of cells and the decision, in bytes.</summary>
-    public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes + ValueBytes;
+    /// <summary>Returns the memory that the store needs for a number of cells and all that follows, in bytes.</summary>
+    public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes + RecordBytes + ValueBytes;
+
+    /// <summary>Returns the size with room for the record of a campaign.</summary>
+    internal CellSize WithRecord(ScenarioPlan plan)
+    {
+        // Compressed, the examples need a third of this. A revised result is as large as a swept one.
+        const int FixedBytes = 128 << 10;
+        const int MeasureBytes = 200;
+        const int ReadingBytes = 200;
+        const int RevisedCells = 32;
+        var shown = Math.Min(plan.Cells.Count, SweepDecision.GetCapacity(plan.Campaign));
+        var readings = shown * (1 + plan.Campaign.CriterionStatistics().Count);
+        var reports = FixedBytes + (long)plan.Campaign.Measures.Count * MeasureBytes + readings * ReadingBytes;
+        return this with { RecordBytes = reports + plan.Cells.Count + Math.Min(shown, RevisedCells) * ResultBytes };
+    }
 
     /// <summary>Returns the size with the mean of the stored results, once a shard of them shows it.</summary>
     internal CellSize WithStoredResults(IReadOnlyDictionary<string, long> counters)

@@ -49,7 +49,7 @@ public sealed partial class CampaignRepository
 
         string[] otherKeys =
         [
-            StoreKeys.Submission(id), StoreKeys.Counters(id),
+            StoreKeys.Submission(id), StoreKeys.Counters(id), StoreKeys.Record(id),
             StoreKeys.Log(id), StoreKeys.Conflicts(id), StoreKeys.Decision(id), StoreKeys.Map(id),
         ];
         await DeleteAsync(record, StoreKeys.Campaign(id),

@@ -42,10 +42,12 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <param name="layout">Hash of the layout of the campaign's results.</param>
     /// <param name="firstCells">The cells to compute before all others.</param>
     /// <param name="isOfMonitor">True if a monitor submits the campaign.</param>
+    /// <param name="columns">The output of <see cref="RecordStore.Begin"/>, or null to store no record.</param>
     /// <exception cref="GridException">CONFLICT, BUSY.</exception>
     public async Task<SubmitResponse> AcceptAsync(
         CampaignSubmission submission, string name, long cells, string owner, string engine, CellSize size = default,
-        string? content = null, string? layout = null, long[]? firstCells = null, bool isOfMonitor = false)
+        string? content = null, string? layout = null, long[]? firstCells = null, bool isOfMonitor = false,
+        byte[]? columns = null)
     {
         content ??= ComputeContentHash(submission, owner, engine);
         for (var tries = 0; tries < MaxTries; tries++)
@@ -83,7 +85,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
                 IsOfMonitor = isOfMonitor,
                 VerifiedShare = limits.VerifiedShare,
             };
-            if (await TryCreateAsync(submission, record, lastAdmission))
+            if (await TryCreateAsync(submission, record, lastAdmission, columns))
             {
                 return new SubmitResponse(id, true, cells);
             }
@@ -379,12 +381,13 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// Creates a campaign. Returns false if its id is taken or other work was admitted in the meantime.
     /// </summary>
     private async Task<bool> TryCreateAsync(
-        CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission)
+        CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission, byte[]? columns)
     {
         var id = record.Id;
         var references = await Tables.ReferenceAsync(record.Owner, id, TableReferences.Find(submission.Text));
+        StoreEffect[] names = columns is null ? [] : [new StoreEffect.Put(StoreKeys.Record(id), columns)];
         return await store.ApplyAsync(new StoreChange(StoreKeys.Campaign(id), 0, record.ToBytes(), [
-            .. references,
+            .. references, .. names,
             lastAdmission, new StoreEffect.Put(StoreKeys.Admission, record.GetIncarnation()),
             new StoreEffect.Put(StoreKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
             new StoreEffect.Include(StoreKeys.Campaigns, id), new StoreEffect.Include(StoreKeys.Active, id),

@@ -59,6 +59,12 @@ public static class StoreKeys
     /// <summary>The evidence for the decision of a completed campaign.</summary>
     public static string Decision(string id) => $"c/{id}/decision";
 
+    /// <summary>The names of a campaign's results and, once it has completed, its reports.</summary>
+    public static string Record(string id) => $"c/{id}/record";
+
+    /// <summary>The chart library with a checksum, which the stored pages of one release share.</summary>
+    public static string Library(string checksum) => $"library/{checksum}";
+
     /// <summary>The stress map of a completed campaign.</summary>
     public static string Map(string id) => $"c/{id}/map";
 

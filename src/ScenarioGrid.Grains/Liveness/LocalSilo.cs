@@ -1,11 +1,12 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Liveness;
 
 /// <summary>The identity of this silo and the activity of its workers.</summary>
 /// <param name="name">The silo's address and a number that changes at every restart.</param>
 /// <param name="workers">The number of workers.</param>
-/// <param name="engine">The silo's <see cref="ClusterVersion"/>.</param>
+/// <param name="engine">The silo's <see cref="RunVersion"/>.</param>
 /// <param name="fence">The silo's fence.</param>
 /// <param name="time">The clock.</param>
 public sealed class LocalSilo(string name, int workers, string engine, SiloFence fence, TimeProvider time)
@@ -26,7 +27,7 @@ public sealed class LocalSilo(string name, int workers, string engine, SiloFence
     /// <summary>The silo's address and a number that changes at every restart.</summary>
     public string Name => name;
 
-    /// <summary>The silo's <see cref="ClusterVersion"/>.</summary>
+    /// <summary>The silo's <see cref="RunVersion"/>.</summary>
     public string Engine => engine;
 
     /// <summary>The number of workers.</summary>

@@ -62,7 +62,14 @@ internal sealed class CampaignRuns(
     private static async Task<RunProgress> ReadResultsAsync(
         RemoteCluster cluster, CampaignStatus status, PlannedRun run)
     {
-        using var folder = await RemoteRun.FetchIntoMemoryAsync(cluster, status, null, CancellationToken.None);
+        // A run that completed just before an upgrade is repeated, because this version may judge it differently.
+        var record = await ClusterRecord.OpenAsync(cluster, status);
+        if (!record.IsOfThisVersion)
+        {
+            return new RunProgress.Orphaned();
+        }
+
+        using var folder = await record.FetchAsync(campaign: null, CancellationToken.None);
         if (StoredDecision.Read(folder, status.ResultHash!) is not { } evidence)
         {
             return new RunProgress.Failed("the evidence for the verdict of the run is missing or damaged");

@@ -11,12 +11,12 @@ namespace ScenarioGrid.Grains.Monitors;
 internal enum MonitorPhase
 {
     /// <summary>The tables of the monitor are being copied.</summary>
-    Adding,
+    Adding = 0,
 
-    Active,
+    Active = 1,
 
     /// <summary>The history, tables and subscriptions of the monitor are being deleted.</summary>
-    Removing,
+    Removing = 2,
 }
 
 /// <summary>The whole persistent state of a monitor, apart from its tables and its older history.</summary>

@@ -13,16 +13,22 @@ public static class CampaignComparison
     private const int MaxLevelsListed = 8;
 
     /// <summary>Returns the settings that differ.</summary>
-    public static IReadOnlyList<SettingDifference> Compare(Campaign from, Campaign to)
+    public static IReadOnlyList<SettingDifference> Compare(KnownSettings from, KnownSettings to)
     {
-        ArgumentNullException.ThrowIfNull(from);
-        ArgumentNullException.ThrowIfNull(to);
-        return SettingDifference.Find(Describe(from), Describe(to));
+        static Dictionary<string, string> Merge(RunSettings settings)
+        {
+            var all = settings.Scenario.ToDictionary();
+            settings.Questions.ToList().ForEach(question => all[question.Key] = question.Value);
+            return all;
+        }
+
+        return SettingDifference.Find(Merge(from.InCommonWith(to)), Merge(to.InCommonWith(from)));
     }
 
-    private static Dictionary<string, string> Describe(Campaign campaign)
+    /// <summary>Formats the sweep, the uncertainties, the objectives and the limits of a campaign.</summary>
+    internal static Dictionary<string, string> DescribeQuestions(Campaign campaign)
     {
-        var settings = SettingsText.Format(campaign);
+        var settings = new Dictionary<string, string>();
         foreach (var axis in campaign.Sweep.Axes.Where(a => a.IsSwept))
         {
             settings[axis.Name] = "swept: " + FormatLevels(axis);

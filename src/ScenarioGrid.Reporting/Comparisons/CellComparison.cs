@@ -18,11 +18,13 @@ public sealed record CellComparison(IReadOnlyList<SettingDifference> Settings, C
     public Verdict Verdict => Assessment.Verdict;
 
     /// <summary>Compares a baseline cell with another cell, and evaluates limits on the changes.</summary>
-    public static CellComparison Compare(ComparedCell from, ComparedCell to, IReadOnlyList<ChangeLimit> limits)
+    public static CellComparison Compare(
+        ComparedCell from, KnownSettings fromRun, ComparedCell to, KnownSettings toRun,
+        IReadOnlyList<ChangeLimit> limits)
     {
-        ArgumentNullException.ThrowIfNull(from);
-        ArgumentNullException.ThrowIfNull(to);
-        var settings = SettingDifference.Find(SettingsText.Format(from), SettingsText.Format(to));
+        var settings = SettingDifference.Find(
+            SettingsText.Format(fromRun.InCommonWith(toRun), from),
+            SettingsText.Format(toRun.InCommonWith(fromRun), to));
         var hasSameSettings = settings.Count == 0;
         return new CellComparison(settings, ChangeAssessment.Compute(from, to, limits, hasSameSettings));
     }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -11,15 +12,19 @@ namespace ScenarioGrid.Reporting.Comparisons;
 public static class SettingsText
 {
     /// <summary>Formats the settings of a cell.</summary>
-    public static Dictionary<string, string> Format(ComparedCell cell)
+    /// <param name="run">The settings of its run.</param>
+    /// <param name="cell">The cell.</param>
+    public static Dictionary<string, string> Format(RunSettings run, ComparedCell cell)
     {
-        var settings = Format(cell.Campaign);
-        foreach (var (axis, value) in cell.Grid.Axes.Zip(cell.Grid.Settings(cell.Result.Cell)))
+        var settings = run.Scenario.ToDictionary();
+        var grid = cell.Columns.Grid;
+        foreach (var (column, axis, value) in cell.Columns.Sweep.Settings.Zip(
+            grid.Axes, grid.Settings(cell.Result.Cell)))
         {
-            foreach (var member in axis.Members)
+            foreach (var member in column.Members ?? [new SettingMember(column.Name, Factor: 1)])
             {
                 settings[member.Name] = axis.Unit == Axis.MultipleUnit
-                    ? ReportData.ParameterText(member.Setting!, member.Factor * value)
+                    ? QuantityFormat.Input(member.Factor * value, member.Unit?.ToUnit())
                     : axis.FormatValue(value);
             }
         }

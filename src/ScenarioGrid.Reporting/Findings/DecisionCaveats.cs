@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
@@ -158,7 +159,8 @@ internal sealed class DecisionCaveats(
             {
                 var isJudged = judged.Contains(open);
                 var subject = isJudged ? data.Name(open) : Name(open);
-                var note = MorePathsNote.Create(data.Campaign, paths, subject, data.RunFolder);
+                var plugins = Plugin.FindAll(data.Campaign.Catalog).Select(plugin => plugin.Id.Name);
+                var note = MorePathsNote.Create(plugins, paths, subject, data.RunFolder);
                 var topic = isJudged && !open.IsRiskReduction ? Open : Background;
                 var finding = Caveat(FindingCode.MorePaths, topic, "Too few paths to decide", advice: note.Text)
                     .With("paths", paths);

@@ -8,6 +8,7 @@ using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tables;
+using ScenarioGrid.Runs;
 using static ScenarioGrid.Reporting.Summary.FindingTopic;
 
 namespace ScenarioGrid.Reporting.Findings;
@@ -53,8 +54,6 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
     {
         FindingCode.ResultsDisputed =>
             new(Open, $"Silos disagree on {Whole(finding, "cells")} of the results", "Do not act on this run."),
-        FindingCode.RunUnfinished when data.Outcome.HasLostEvidence =>
-            new(Open, Prose.Capitalise(VerdictText.LostEvidence), Advice: "Compute it with 'scenariogrid resume'."),
         FindingCode.RunUnfinished => new(
             Open, $"Unfinished: {Whole(finding, "done")} of {Whole(finding, "cells")} configurations have a result",
             "The figures are provisional."),

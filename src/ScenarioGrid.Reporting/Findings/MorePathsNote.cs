@@ -1,9 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Findings;
 
@@ -11,11 +10,11 @@ namespace ScenarioGrid.Reporting.Findings;
 public static class MorePathsNote
 {
     /// <summary>Creates the note for a forecast.</summary>
-    /// <param name="campaign">The campaign of the run.</param>
+    /// <param name="plugins">The names of the run's plug-ins.</param>
     /// <param name="paths">The result of <see cref="PathForecast"/>.</param>
     /// <param name="subject">The undecided result, such as "the current configuration".</param>
     /// <param name="runFolder">The path of the run folder, or null for a command that runs in it.</param>
-    public static TextNote Create(Campaign campaign, int paths, string subject, string? runFolder)
+    public static TextNote Create(IEnumerable<string> plugins, int paths, string subject, string? runFolder)
     {
         var note = new TextNote("More paths", VerdictText.DescribePathsNeeded(paths, subject));
         if (paths >= PathForecast.MaxPaths)
@@ -23,16 +22,15 @@ public static class MorePathsNote
             return note;
         }
 
-        var plugins = Plugin.FindAll(campaign.Catalog);
         List<string> arguments = ["resume", runFolder ?? "./", "--paths", paths.ToString(CultureInfo.InvariantCulture)];
         if (runFolder is null)
         {
-            var options = string.Concat(plugins.Select(plugin => $", with --plugin for {plugin.Id.Name}"));
+            var options = string.Concat(plugins.Select(plugin => $", with --plugin for {plugin}"));
             note = note with { Text = $"{note.Text} In the run folder{options}:" };
         }
         else
         {
-            arguments.AddRange(plugins.SelectMany(plugin => new[] { "--plugin", plugin.FullPath }));
+            arguments.AddRange(plugins.SelectMany(plugin => new[] { "--plugin", RunPlaces.FormatPlugin(plugin) }));
         }
 
         return note with { Command = ShellCommand.Format(arguments) };

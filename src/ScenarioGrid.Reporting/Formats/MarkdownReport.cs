@@ -34,7 +34,7 @@ internal sealed class MarkdownReport : ReportFormat
     private static string Format(LabelledRow[] rows) => string.Join('\n', rows.Where(row => row.Items.Count > 0)
         .Select(row => $"- **{Escape(row.Label)}:** {string.Join(" · ", row.Items.Select(Format))}"));
 
-    private static IEnumerable<string> Format(TextBlock block)
+    internal static IEnumerable<string> Format(TextBlock block)
     {
         yield return $"### {Escape(block.Title)}";
         foreach (var table in block.Tables)

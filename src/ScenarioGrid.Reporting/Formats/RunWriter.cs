@@ -2,52 +2,49 @@ using System.Text.Json;
 using Parquet.Schema;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
+using ScenarioGrid.Analysis.Records;
+using ScenarioGrid.Reporting.Comparisons;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>Writes the derived files of a finished run.</summary>
+/// <summary>Writes the record of a run: everything that its readers show, in this release or a later one.</summary>
 public static class RunWriter
 {
     private const int MaxFailuresListed = 1000;
 
-    /// <summary>Writes the results of the diagnostic reruns, checks.json and the report in every format.</summary>
-    public static void Write(RunFolder folder, RunOutcome outcome)
+    /// <summary>The files that show the stress map.</summary>
+    private static readonly string[] FilesWithMap = [RunLayout.Page, RunLayout.Post, RunLayout.Details];
+
+    /// <summary>Writes the record into the folder of a run that has just completed.</summary>
+    public static void Write(RunFolder folder, RunOutcome outcome) =>
+        folder.SaveRecord(ListFiles(outcome), outcome.Assessment.Reason);
+
+    /// <summary>Adds <c>cells.csv</c> to a record that was fetched from a cluster, unless the sweep is large.</summary>
+    public static async Task AddCellTableAsync(RunFolder folder, CancellationToken stop)
     {
-        if (outcome.Series.Count > 0)
+        var record = folder.ToRecord();
+        var results = await RecordedResults.OpenAsync(record);
+        if (results is { HasOutcomes: true, IsLargeSweep: false })
         {
-            Directory.CreateDirectory(Path.Combine(folder.FullPath, "series"));
-            AtomicFile.Write(Path.Combine(folder.FullPath, "series", "part-0.parquet"),
-                s => WriteSeriesAsync(s, outcome.Series).GetAwaiter().GetResult());
-        }
-
-        if (outcome.Feedback.Count > 0)
-        {
-            FeedbackTable.Write(folder, outcome.Feedback);
-        }
-
-        var data = new ReportData(outcome);
-        AtomicFile.Write(Path.Combine(folder.FullPath, "checks.json"), s => WriteChecks(s, outcome));
-
-        // The table of all cells of a large sweep takes gigabytes, so it is written only on request.
-        foreach (var format in ReportFormats.All.Values.Where(format => format is not CsvReport || !data.IsShortlist))
-        {
-            AtomicFile.Write(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
+            var table = new CellTable(results.Columns, await results.GetOutcomesAsync(), record.Reason);
+            var rows = results.ReadAsync(stop).ToBlockingEnumerable(stop);
+            folder.AmendRecord(new RecordFile(RunLayout.Cells, to => table.WriteCsv(to, rows)));
         }
     }
 
-    /// <summary>Writes the report and the post again. Only they show the stress map.</summary>
+    /// <summary>Writes the files that show the stress map again.</summary>
     /// <returns>A message for each file that was in use, and was therefore saved under another name.</returns>
-    public static IReadOnlyList<string> WriteForReaders(RunFolder folder, RunOutcome outcome)
+    public static IReadOnlyList<string> WriteMap(RunFolder folder, RunOutcome outcome)
     {
-        var data = new ReportData(outcome);
         var messages = new List<string>();
-        foreach (var format in new[] { ReportFormats.Find("html"), ReportFormats.Find("md") })
+        foreach (var file in ListFiles(outcome).Where(file => FilesWithMap.Contains(file.Name)))
         {
             try
             {
-                AtomicFile.WriteResult(Path.Combine(folder.FullPath, format.FileName), s => format.Write(data, s));
+                folder.AmendRecord(file);
             }
             catch (FileInUseException e)
             {
@@ -56,6 +53,44 @@ public static class RunWriter
         }
 
         return messages;
+    }
+
+    /// <summary>Returns the files of the record, apart from the columns. Each is rendered when it is written.</summary>
+    public static IEnumerable<RecordFile> ListFiles(RunOutcome outcome)
+    {
+        static RecordFile Create(string name, Func<Stream, Task> write) =>
+            new(name, to => write(to).GetAwaiter().GetResult());
+
+        var data = new ReportData(outcome);
+        var terminal = new Lazy<TerminalSummary>(() => new(data.InFolder(RunPlaces.Folder)));
+        yield return new(RunLayout.Screen, to => terminal.Value.CreateSummary().Write(to));
+        yield return new(RunLayout.Details, to => terminal.Value.CreateDetails().Write(to));
+        yield return new(RunLayout.Verdicts, to => RecordFile.From(OutcomeIndex.List(outcome)).Write(to));
+        yield return new(RunLayout.Settings, to => RunSettings.From(outcome.Campaign).Write(to));
+        yield return new(RunLayout.Checks, to => WriteChecks(to, outcome));
+
+        // The table of all cells of a large sweep takes gigabytes, so it is written only on request.
+        foreach (var format in ReportFormats.All.Values.Where(format => format is not CsvReport || !data.IsShortlist))
+        {
+            yield return new(format.FileName, to => format.Write(data, to));
+        }
+
+        if (outcome.Evidence.Results is [_, ..] revised)
+        {
+            yield return Create(
+                RunLayout.Revised,
+                to => new ResultTable(RunColumns.From(outcome.Campaign)).WritePartAsync(to, revised));
+        }
+
+        if (outcome.Series.Count > 0)
+        {
+            yield return Create(RunLayout.Series, to => WriteSeriesAsync(to, outcome.Series));
+        }
+
+        if (outcome.Feedback.Count > 0)
+        {
+            yield return Create(RunLayout.Feedback, to => FeedbackTable.WriteAsync(to, outcome.Feedback));
+        }
     }
 
     private static Task WriteSeriesAsync(Stream to, IReadOnlyList<CellSeries> series)

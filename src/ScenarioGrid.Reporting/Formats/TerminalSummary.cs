@@ -3,6 +3,7 @@ using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tables;
+using static ScenarioGrid.Reporting.Formats.StoredScreen;
 
 namespace ScenarioGrid.Reporting.Formats;
 
@@ -10,13 +11,12 @@ namespace ScenarioGrid.Reporting.Formats;
 /// <param name="data">The run.</param>
 public sealed class TerminalSummary(ReportData data)
 {
-    /// <summary>The width of the first screen. Only a command can exceed it, because it must stay whole.</summary>
-    public const int Width = 80;
+    /// <summary>The width of the first screen.</summary>
+    public const int Width = StoredScreen.MinWidth;
 
     /// <summary>The height of the first screen.</summary>
     public const int Height = 24;
 
-    private const int LabelWidth = 15;
     private const int MaxStatusWidth = 54;
     private const int BarWidth = 10;
     private const int All = int.MaxValue;
@@ -38,51 +38,33 @@ public sealed class TerminalSummary(ReportData data)
     private readonly TextLayout _layout = new(Width);
 
     /// <summary>Returns the first screen. It counts whatever it leaves out.</summary>
-    public IReadOnlyList<StyledText> LayOutSummary()
+    public StoredScreen CreateSummary()
     {
         var lines = Budgets.Select(LayOut).FirstOrDefault(screen => screen.Count < Height) ?? LayOut(Budgets[^1]);
-        var run = _screen.Summary.Provenance.Run;
-        var command = ShellCommand.Format(["show", data.RunFolder ?? run, "--details"]);
-        command = command.Length <= Width - LabelWidth ? command : ShellCommand.Format(["show", run, "--details"]);
-        var label = lines.Count < Height ? "Details" : "Continued in";
-        return [.. lines.Take(Height - 1), CreateLabel(label) + command];
+        return new StoredScreen([.. lines.Take(Height - 1).Select(ScreenPart.From)])
+        {
+            DetailsLabel = lines.Count < Height ? "Details" : "Continued in",
+        };
     }
 
-    /// <summary>Returns everything. A table that is too wide continues below, and loses no column.</summary>
-    public IReadOnlyList<StyledText> LayOutDetails(int width)
+    /// <summary>Returns the whole summary, its evidence and the errors of cells.</summary>
+    public StoredScreen CreateDetails()
     {
-        var layout = new TextLayout(Math.Max(width, Width));
         var evidence = new EvidenceBlocks(data);
         List<StyledText> lines = [.. LayOutHead(All), .. LayOut(_screen.Checks, All), .. LayOutMissingLimits(All)];
         lines.AddRange(_screen.Victims.SelectMany(row => LayOut(row)));
         TextBlock[] blocks = [SummaryTables.Limits(_screen), .. evidence.Specification(), .. evidence.Exposure()];
-        foreach (var block in blocks.Concat(evidence.Appendix(_screen.Summary)).Where(block => !block.IsEmpty))
-        {
-            lines.AddRange("", StyledText.Bold(JoinLines(block.Title)));
-            foreach (var table in block.Tables)
-            {
-                TextColumn[] columns = [.. table.Columns.Select(column => column with { IsOptional = false })];
-                lines.AddRange(layout.LayOutParagraph("", JoinLines(table.Caption ?? "")));
-                lines.AddRange(layout.LayOutTable(table with { Columns = columns, KeyColumns = 1 }));
-            }
-
-            lines.AddRange(block.Notes.SelectMany(note => LayOut(note, layout)));
-        }
-
-        return lines;
+        var parts = blocks.Concat(evidence.Appendix(_screen.Summary)).Where(block => !block.IsEmpty)
+            .SelectMany(StoredScreen.Convert);
+        return new StoredScreen([.. lines.Select(ScreenPart.From), .. parts, .. CellDetails.List(data.Outcome)]);
     }
 
-    private static StyledText CreateLabel(string text) => StyledText.Faint($"{JoinLines(text)} ".PadRight(LabelWidth));
+    /// <summary>Returns the lines of <see cref="CreateSummary"/>.</summary>
+    public IReadOnlyList<StyledText> LayOutSummary() => CreateSummary().LayOut(data.Outcome.Provenance.Run, Width);
 
-    /// <summary>Replaces white space with single spaces, so that text from a campaign cannot start a line.</summary>
-    private static string JoinLines(string text) => string.Join(' ', Prose.GetWords(text));
-
-    private static IEnumerable<StyledText> LayOut(TextNote note, TextLayout layout)
-    {
-        var lines = layout.LayOutParagraph(CreateLabel(note.Label), JoinLines(note.Text));
-        var label = CreateLabel(note.Text.Length == 0 ? note.Label : "");
-        return note.Command is null ? lines : lines.Append(label + note.Command.ReplaceLineEndings(" "));
-    }
+    /// <summary>Returns the lines of <see cref="CreateDetails"/>.</summary>
+    public IReadOnlyList<StyledText> LayOutDetails(int width) =>
+        CreateDetails().LayOut(data.Outcome.Provenance.Run, width);
 
     private static string DrawBar(MetricRow row) => row.Reported.Share is { } share and not double.NaN
         && row.Reported is not { IsPartial: true, Headroom: >= 0 }
@@ -111,7 +93,8 @@ public sealed class TerminalSummary(ReportData data)
         if (_screen.Next is { } next)
         {
             var label = _screen.MissingLimits.Count == 0 ? "Next" : "Also";
-            lines.AddRange(LayOut(new TextNote(label, next.Advice) { Command = next.Command }, _layout));
+            var parts = StoredScreen.Convert(new TextNote(label, next.Advice) { Command = next.Command });
+            lines.AddRange(parts.SelectMany(part => part.LayOut(_layout, text => text)));
         }
 
         return [.. lines, .. LayOut(_screen.Checks, budget.Findings)];

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Statistics;
 
@@ -6,6 +7,7 @@ namespace ScenarioGrid.Reporting.Formatting;
 /// <summary>Text for the terminal, in which each segment can have a colour or an emphasis.</summary>
 /// <remarks>Styles are kept apart from the text, which is never parsed as markup. Control characters are replaced
 /// on creation, so text from campaign files or other users cannot send commands to the terminal.</remarks>
+[JsonConverter(typeof(StyledTextConverter))]
 public sealed partial class StyledText
 {
     private readonly (string Text, TextStyle Style)[] _segments;
@@ -59,6 +61,10 @@ public sealed partial class StyledText
     /// <summary>Returns the text without its styles.</summary>
     public override string ToString() => string.Concat(_segments.Select(segment => segment.Text));
 
+    /// <summary>Returns the text with each of its segments rewritten.</summary>
+    internal StyledText Rewrite(Func<string, string> rewrite) =>
+        Concat(_segments.Select(segment => Create(rewrite(segment.Text), segment.Style)));
+
     /// <summary>Returns a part of the text with its styles.</summary>
     internal StyledText Slice(int start, int length)
     {
@@ -72,7 +78,7 @@ public sealed partial class StyledText
         return new StyledText([.. segments]);
     }
 
-    private static StyledText Create(string text, TextStyle style) => new([(Sanitise(text), style)]);
+    internal static StyledText Create(string text, TextStyle style) => new([(Sanitise(text), style)]);
 
     [GeneratedRegex(@"[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]")]
     private static partial Regex ControlCharacter();

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Formatting;
@@ -5,6 +6,7 @@ namespace ScenarioGrid.Reporting.Formatting;
 /// <summary>A table of formatted values for the terminal and the reports. The first column names the rows.</summary>
 /// <param name="Columns">The columns.</param>
 /// <param name="Rows">The rows, most important first.</param>
+[method: JsonConstructor]
 public sealed record TextTable(IReadOnlyList<TextColumn> Columns, IReadOnlyList<TextRow> Rows)
 {
     /// <summary>Creates a table of plain texts with a caption.</summary>

@@ -12,13 +12,13 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Summary;
 
 /// <summary>A <see cref="RunOutcome"/> with the units, labels and lookups that every report format needs.</summary>
 public sealed class ReportData : ResultLookup
 {
-    private readonly ConcurrentDictionary<long, ConfigurationExposure> _exposures = new();
     private readonly Dictionary<long, int> _rowByCell = [];
 
     public ReportData(RunOutcome outcome)
@@ -41,6 +41,8 @@ public sealed class ReportData : ResultLookup
 
     /// <summary>The path of the run folder for use in commands, or null for commands that run in it.</summary>
     public string? RunFolder { get; init; }
+
+    private ConcurrentDictionary<long, ConfigurationExposure> Exposures { get; init; } = new();
 
     internal IReadOnlyList<Metric> Objectives => field ??= Metric.FromObjectives(Campaign);
 
@@ -75,6 +77,9 @@ public sealed class ReportData : ResultLookup
     /// <summary>The configuration that reports describe; null if no cell has a result.</summary>
     public EvaluatedCell? Reported { get; }
 
+    /// <summary>Returns the same data for commands that name the run folder.</summary>
+    public ReportData InFolder(string folder) => new(Outcome) { RunFolder = folder, Exposures = Exposures };
+
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
     public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);
 
@@ -83,7 +88,7 @@ public sealed class ReportData : ResultLookup
     internal ConfigurationExposure GetExposure(EvaluatedCell cell)
     {
         static bool HasNoBook(ComponentKind kind) => !kind.Data.OfType<PositionBook>().Any();
-        return _exposures.GetOrAdd(
+        return Exposures.GetOrAdd(
             cell.Index, _ => ConfigurationExposure.Compute(new ExactAnalysis(Plan, cell.Settings), HasNoBook));
     }
 

@@ -1,6 +1,5 @@
 using System.Globalization;
-using System.Text.Json;
-using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Runs;
@@ -42,39 +41,40 @@ public sealed record RunListItem(
     /// <summary>The number of cells with disputed results.</summary>
     public long DisputedCells { get; init; }
 
-    /// <summary>True if the run has completed, but its stored evidence is missing or damaged.</summary>
-    public bool HasLostEvidence { get; init; }
+    /// <summary>The version that computed the run if it is not that of this process, and otherwise null.</summary>
+    public string? OtherVersion { get; init; }
+
+    /// <summary>The <see cref="Verdict"/>, followed by the version that reached it if that is another one.</summary>
+    public string VerdictAndVersion => OtherVersion is { } version && Verdict.Length > 0
+        ? $"{Verdict} ({VerdictText.DescribeVersion(version)})"
+        : Verdict;
 
     /// <summary>True if the run has results.</summary>
     public bool HasReport => Done > 0;
 
     /// <summary>Reads a run folder. A folder that cannot be read gives an item in the state "broken".</summary>
-    public static async Task<RunListItem> ReadAsync(string path, ComponentCatalog catalog, DateTime nowUtc)
+    public static RunListItem Read(string path, ComponentCatalog catalog, DateTime nowUtc)
     {
         var id = Path.GetFileName(path);
         try
         {
-            var (manifest, isLocked) = ReadManifestAndLock(path);
-            var (state, done) = await GetStateAsync(path, manifest, isLocked, catalog);
+            var (record, state) = Open(path, catalog);
+            var manifest = record.Manifest;
             var started = manifest.Attempts.Count > 0 ? manifest.Attempts[0].StartedUtc : "";
-            var hasLostEvidence = StoredDecision.IsLost(path, manifest);
-            var reason = (manifest.Reason ?? StatusReason.Unfinished).GivenProgress(
-                manifest.IsFinished && !hasLostEvidence, manifest.DisputedCells);
+            var reason = record.Reason;
             var verdict = Describe(reason, manifest.IsFinished, manifest.DisputedCells);
-            if (hasLostEvidence)
-            {
-                verdict += $"; {VerdictText.LostEvidence}; compute it with: scenariogrid resume {id}";
-            }
-
-            if (reason.IsConditional() || reason.GetStatus() is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits)
+            var hasReport = manifest.Files?.ContainsKey(RunLayout.Report) != false;
+            var isDecided = reason.GetStatus() is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits;
+            if (hasReport && (isDecided || reason.IsConditional()))
             {
                 verdict = AddRecommendation(verdict, path);
             }
 
+            var done = record.Count;
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
             {
                 Reason = reason,
-                HasLostEvidence = hasLostEvidence,
+                OtherVersion = RunCompatibility.HasSameCode(manifest.Engine, catalog) ? null : manifest.Engine,
                 DisputedCells = manifest.DisputedCells,
                 Tasks = state == "running" ? manifest.Phase ?? "" : "",
                 SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,
@@ -99,37 +99,21 @@ public sealed record RunListItem(
         DateTime.TryParse(startedUtc, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal, out var at)
             ? Math.Max(0, (nowUtc - at).TotalSeconds) : null;
 
-    /// <summary>Returns the manifest, and whether a process holds the lock of a run that has not completed.</summary>
-    private static (RunManifest Manifest, bool IsLocked) ReadManifestAndLock(string path)
+    /// <summary>
+    /// Returns the record and the state. If the manifest records a run as running, only the lock shows whether its
+    /// process is still alive.
+    /// </summary>
+    private static (FolderRecord Record, string State) Open(string path, ComponentCatalog catalog)
     {
-        var file = Path.Combine(path, RunLayout.Manifest);
-        var manifest = RunManifest.Read(file);
-        if (manifest.State == "completed")
+        var record = FolderRecord.Open(path, catalog);
+        if (record.Manifest.IsFinished || RunFolder.IsLocked(path))
         {
-            return (manifest, false);
+            return (record, record.Manifest.IsFinished ? "completed" : "running");
         }
 
         // A process records its end before it releases the lock, and may have done both since the first read.
-        var isLocked = RunFolder.IsLocked(path);
-        var seemsKilled = manifest.State == "running" && !isLocked;
-        return (seemsKilled ? RunManifest.Read(file) : manifest, isLocked);
-    }
-
-    /// <summary>
-    /// Returns the state and the number of results. If the manifest records a run as running, only the lock shows
-    /// whether its process is still alive.
-    /// </summary>
-    private static async Task<(string State, long Done)> GetStateAsync(
-        string path, RunManifest manifest, bool isLocked, ComponentCatalog catalog)
-    {
-        if (manifest.State == "completed")
-        {
-            return ("completed", manifest.Cells);
-        }
-
-        using var folder = await RunFolder.OpenAsync(path, catalog);
-        var unlockedState = manifest.State == "running" ? "killed" : manifest.State;
-        return (isLocked ? "running" : unlockedState, folder.Count);
+        record = FolderRecord.Open(path, catalog);
+        return (record, record.Manifest.State == "running" ? "killed" : record.Manifest.State);
     }
 
     private static double? EstimateSecondsLeft(RunManifest manifest, long done, DateTime nowUtc)
@@ -142,31 +126,13 @@ public sealed record RunListItem(
     }
 
     /// <summary>Returns the status with the recommended settings, or the headline about a proposal.</summary>
-    private static string AddRecommendation(string status, string path)
+    private static string AddRecommendation(string status, string path) => StoredReport.TryRead(path) switch
     {
-        try
-        {
-            using var report = JsonDocument.Parse(BoundedFile.ReadToLength(Path.Combine(path, "report.json")));
-            var recommendation = report.RootElement.GetProperty("recommendation");
-            if (recommendation.ValueKind != JsonValueKind.Object
-                || recommendation.GetProperty("settings").ValueKind == JsonValueKind.Null)
-            {
-                return status;
-            }
-
-            if (recommendation.GetProperty("reason").ToString().StartsWith("proposal-", StringComparison.Ordinal))
-            {
-                return report.RootElement.GetProperty("title").ToString();
-            }
-
-            var name = recommendation.GetProperty("action").ValueEquals("none") ? "nearest to passing" : "recommended";
-            return $"{status}; {name}: {recommendation.GetProperty("settings").GetString()}";
-        }
-        catch (Exception e)
-            when (e is IOException or JsonException or KeyNotFoundException or InvalidOperationException)
-        {
-            return $"{status}; report.json is missing or damaged; write it with: scenariogrid report "
-                + $"{Path.GetFileName(path)} --format json";
-        }
-    }
+        null => $"{status}; report.json is missing or damaged; write it with: scenariogrid report "
+            + $"{Path.GetFileName(path)} --format json",
+        { ChosenSettings: null } => status,
+        { IsOfProposal: true, Title: { } title } => title,
+        { Action: RecommendedAction.None } report => $"{status}; nearest to passing: {report.ChosenSettings}",
+        var report => $"{status}; recommended: {report.ChosenSettings}",
+    };
 }

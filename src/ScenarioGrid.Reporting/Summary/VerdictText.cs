@@ -7,9 +7,6 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>Formats a <see cref="RunAssessment"/> as text for reports and the terminal.</summary>
 public static class VerdictText
 {
-    /// <summary>The reason for <see cref="RunStatus.Incomplete"/> if a completed run has no usable evidence.</summary>
-    public const string LostEvidence = "the evidence for the verdict is missing or damaged";
-
     /// <summary>Returns the status as a symbol and a few words, such as "? Open (limit missing)".</summary>
     public static string Label(StatusReason reason) => reason.GetStatus() switch
     {
@@ -23,6 +20,9 @@ public static class VerdictText
 
     /// <summary>Returns the reason for <see cref="RunStatus.Disputed"/>.</summary>
     public static string DescribeDispute(long cells) => Invariant($"silos disagree on {cells:N0} of the results");
+
+    /// <summary>Names the version that computed a run, for a reader who uses another.</summary>
+    public static string DescribeVersion(string engine) => $"computed by version {engine}";
 
     /// <summary>States a result of <see cref="PathForecast"/> for a subject such as "the status".</summary>
     internal static string DescribePathsNeeded(int paths, string subject) => paths < PathForecast.MaxPaths

@@ -24,6 +24,16 @@ internal static class ResultRoutes
             .Produces<byte[]>(200, MediaTypeNames.Application.Octet).ProducesErrors(404).WithTags("results")
             .WithName("campaignMap")
             .WithSummary("Returns the stress map in a binary format, or no bytes if none was computed.");
+        app.MapGet($"{CampaignRoutes.Path}/{{id}}/record", GetRecordAsync).RequireAuthorization(Callers.Viewer)
+            .Produces<byte[]>(200, MediaTypeNames.Application.Zip).ProducesErrors(404).WithTags("results")
+            .WithName("campaignRecord")
+            .WithSummary("Returns the reports and the names of the results as a ZIP archive, or no bytes.");
+    }
+
+    private static async Task<IResult> GetRecordAsync(string id, HttpContext http, ICampaignService service)
+    {
+        var record = await service.GetRecordAsync(id, http.Caller()).WaitAsync(http.RequestAborted);
+        return TypedResults.Bytes(record, MediaTypeNames.Application.Zip);
     }
 
     private static async Task<IResult> GetMapAsync(string id, HttpContext http, ICampaignService service)

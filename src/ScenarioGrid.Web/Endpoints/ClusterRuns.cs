@@ -11,8 +11,8 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Provides the campaigns of a cluster to the pages.</summary>
-/// <remarks>Results are read into their shortlist and never written to disk, because a silo has little temporary
-/// space and all owners share it.</remarks>
+/// <remarks>For an unfinished campaign or a replay, results are read into their shortlist. They are never written to
+/// disk, because a silo has little temporary space and all owners share it.</remarks>
 /// <param name="service">The campaign service of the cluster.</param>
 /// <param name="catalog">The kinds that campaigns may use.</param>
 /// <param name="address">The URL of the cluster.</param>
@@ -42,25 +42,12 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken) =>
         [.. (await service.ListAsync(caller).WaitAsync(cancellationToken)).Select(CreateSnapshot)];
 
-    public async Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken)
+    public async Task<RunRecord> OpenAsync(string id, Caller caller, CancellationToken cancellationToken)
     {
         var status = await service.GetStatusAsync(id, caller).WaitAsync(cancellationToken);
-        var snapshot = CreateSnapshot(status);
-        (RunSnapshot? Snapshot, RunFolder? Run) cached;
-        lock (_lock)
-        {
-            cached = _cache.Find(entry => entry.Snapshot.Key == snapshot.Key);
-        }
-
-        var run = cached.Run;
-        if (run is null || cached.Snapshot?.Version != snapshot.Version)
-        {
-            var cluster = new RemoteCluster(service, caller, address, catalog);
-            run = await RemoteRun.FetchIntoMemoryAsync(cluster, status, run?.Campaign, cancellationToken);
-        }
-
-        AddToCache(snapshot, run);
-        return run;
+        var record = await ClusterRecord.OpenAsync(new RemoteCluster(service, caller, address, catalog), status);
+        record.Opener = FetchAsync;
+        return record;
     }
 
     public Task<SubmitResponse> StartAsync(string text, Caller caller, TableSet? tables = null) =>
@@ -104,6 +91,26 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         run.Digest.Decision.ShortlistBytes
         + run.Campaign.Tables.All.Sum(table => (long)table.Bytes.Length) * Table.MaxMemoryFactor;
 
+    /// <summary>Reads the results of a campaign in order to compute, unless they are cached.</summary>
+    private async Task<RunFolder> FetchAsync(ClusterRecord record)
+    {
+        var snapshot = CreateSnapshot(record.Status);
+        (RunSnapshot? Snapshot, RunFolder? Run) cached;
+        lock (_lock)
+        {
+            cached = _cache.Find(entry => entry.Snapshot.Key == snapshot.Key);
+        }
+
+        var run = cached.Run;
+        if (run is null || cached.Snapshot?.Version != snapshot.Version)
+        {
+            run = await record.FetchAsync(run?.Campaign, CancellationToken.None);
+        }
+
+        AddToCache(snapshot, run);
+        return run;
+    }
+
     private void AddToCache(RunSnapshot snapshot, RunFolder run)
     {
         lock (_lock)
@@ -132,6 +139,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
             Owner = status.Owner, Reason = status.StatusReason, DisputedCells = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
             Tasks = status.DescribeTasks(),
+            OtherVersion = RunCompatibility.HasSameCode(status.Engine, catalog) ? null : status.Engine,
         };
         return new RunSnapshot(summary, FormattableString.Invariant(
             $"{state}-{status.Done}-{status.Failed}-{status.DisputedCells}-{status.ResultHash}-{status.EndedMs}"));

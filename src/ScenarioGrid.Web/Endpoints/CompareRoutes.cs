@@ -50,7 +50,7 @@ internal static class CompareRoutes
     }
 
     private static Task<ComparedRun> ReadAsync(HttpContext http, RunCache cache, RunSnapshot run) =>
-        cache.GetOrComputeAsync(run, "compared", http.Caller(), ComparedRun.Read, http.RequestAborted);
+        cache.GetOrReadAsync(run, "compared", http.Caller(), ComparedRun.ReadAsync, http.RequestAborted);
 
     private static IResult ShowError(HttpContext http, string message) =>
         http.Error(new ErrorView(CompareView.SharedFrame, message));

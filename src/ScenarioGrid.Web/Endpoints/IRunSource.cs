@@ -23,9 +23,9 @@ public interface IRunSource
     Task<IReadOnlyList<RunSnapshot>> ListAsync(
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken);
 
-    /// <summary>Opens a run with the results that it has so far. The caller must dispose it.</summary>
+    /// <summary>Opens the record of a run, which may be unfinished.</summary>
     /// <exception cref="RunFolderException">The run cannot be read.</exception>
-    Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken);
+    Task<RunRecord> OpenAsync(string id, Caller caller, CancellationToken cancellationToken);
 
     /// <summary>
     /// Returns the tables with these hashes: from the folders of earlier runs or, on a cluster, from the caller's

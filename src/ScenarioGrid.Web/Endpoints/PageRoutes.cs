@@ -20,10 +20,12 @@ namespace ScenarioGrid.Web.Endpoints;
 internal static class PageRoutes
 {
     /// <summary>
-    /// The content security policy that allows the report inside a frame of the run page. The report's HTML declares
-    /// the other directives itself.
+    /// The content security policy of a report. A stored page may come from another person, so it runs in a sandbox
+    /// without an origin, and so without the viewer's session. It can send no request, and only the run page frames it.
     /// </summary>
-    private const string ReportPolicy = "frame-ancestors 'self'";
+    private const string ReportPolicy = "sandbox allow-scripts allow-downloads allow-modals; default-src 'none'; "
+        + "script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; "
+        + "frame-ancestors 'self'";
 
     /// <summary>With more results, reading them would delay the page. Its report then has the same figures.</summary>
     private const int MaxPreliminaryCells = 10_000;
@@ -64,17 +66,7 @@ internal static class PageRoutes
             await (audit?.LogChangeAsync(http, "cancel", id, cancellation) ?? cancellation);
             return PageResults.Redirect(PageUrls.ForRun(id));
         });
-        app.MapRun(cache, "/report", async (http, run, _) =>
-        {
-            if (!run.Summary.HasReport)
-            {
-                return RunNotFound(http, run.Summary.Id);
-            }
-
-            http.Response.Headers.ContentSecurityPolicy = ReportPolicy;
-            return Results.Bytes(
-                await cache.GetReportAsync(run, http.Caller(), http.RequestAborted), "text/html; charset=utf-8");
-        });
+        app.MapRun(cache, "/report", (http, run, _) => ShowReportAsync(cache, http, run));
         app.MapReplay(cache);
         app.MapCompare(cache);
         app.MapGet("/events", IResult (HttpContext http, IHostApplicationLifetime lifetime, long after) =>
@@ -129,19 +121,51 @@ internal static class PageRoutes
     private static string GetPageKey(HttpContext http) =>
         $"{http.Caller()} {http.Request.PathBase}{http.Request.Path}{http.Request.QueryString}";
 
+    private static async Task<IResult> ShowReportAsync(RunCache cache, HttpContext http, RunSnapshot run)
+    {
+        if (!run.Summary.HasReport)
+        {
+            return RunNotFound(http, run.Summary.Id);
+        }
+
+        // Outside the run page, nothing would stop the report from leaving for another site with its own address.
+        if (http.Request.Headers["Sec-Fetch-Dest"] == "document")
+        {
+            return PageResults.Redirect(PageUrls.ForRun(run.Summary.Id));
+        }
+
+        var report = await cache.GetReportAsync(run, http.Caller(), http.RequestAborted);
+        http.Response.Headers.ContentSecurityPolicy = ReportPolicy;
+        return Results.Bytes(report, "text/html; charset=utf-8");
+    }
+
+    /// <summary>Returns the messages about damaged files of a completed run. Its report shows what is intact.</summary>
+    private static async Task<IReadOnlyList<string>> CheckReportAsync(RunRecord record)
+    {
+        var warnings = new List<string>();
+        record.Warn = warnings.Add;
+        await record.ReadAsync(RunLayout.Page);
+        return warnings;
+    }
+
     private static async Task<IResult> ShowRunAsync(RunCache cache, HttpContext http, RunSnapshot run, long revision)
     {
         static string[][] Describe(RunFolder folder) =>
             [.. folder.Campaign.FirstCells.Select(cell => PreliminaryText.Describe(folder, cell))];
 
         var status = new RunStatusView(run.Summary, cache.NowUtc);
-        var preliminary = status is { IsRunning: true, HasReport: true, Done: <= MaxPreliminaryCells }
+        var preliminary =
+            status is { IsRunning: true, HasReport: true, Done: <= MaxPreliminaryCells, OtherVersion: null }
             ? await cache.GetOrComputeAsync(run, "preliminary", http.Caller(), Describe, http.RequestAborted)
+            : [];
+        var warnings = run.Summary.State == "completed"
+            ? await cache.GetOrReadAsync(run, "damage", http.Caller(), CheckReportAsync, http.RequestAborted)
             : [];
         var canCancel = http.Caller().Role >= Role.Submitter;
         return http.Page<RunPage, RunView>(new RunView(status, cache.GetDisplayedVersion(run), revision, canCancel)
         {
             Preliminary = Array.FindAll(preliminary, lines => lines.Length > 0),
+            Warnings = warnings,
         });
     }
 

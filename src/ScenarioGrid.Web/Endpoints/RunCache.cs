@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Security;
 
@@ -123,21 +122,13 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
         return cached is not null && time.GetUtcNow() < cached.Until ? cached.Version : run.Version;
     }
 
-    /// <summary>Returns the HTML report of the results that a run has so far.</summary>
+    /// <summary>Returns the HTML report of a run, which may be unfinished.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
     public Task<byte[]> GetReportAsync(RunSnapshot run, Caller caller, CancellationToken cancellationToken) =>
-        GetOrComputeAsync(run, "report", caller, folder =>
+        GetOrReadAsync(run, "report", caller, async record =>
         {
-            var writer = ReportFormats.Find("html");
-            var isCompleted = run.Summary.State == "completed" && !StoredDecision.IsLost(folder);
-            if (isCompleted && folder.FindFile(writer.FileName) is { } file)
-            {
-                return BoundedFile.ReadToLength(file);
-            }
-
-            using var page = new MemoryStream();
-            writer.Write(new ReportData(StoredRun.Analyse(folder)), page);
-            return page.ToArray();
+            var view = await new RunViews(record).GetAsync(ReportFormats.Find("html"), CancellationToken.None);
+            return await _analyses.ComputeAsync(caller.Name, view.File.ToBytes);
         }, cancellationToken);
 
     /// <summary>
@@ -166,15 +157,26 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
         return page.Text;
     }
 
-    /// <summary>Returns a value derived from the results of a run, computing it once for all callers.</summary>
+    /// <summary>Returns a value that needs the engine, like <see cref="GetOrReadAsync"/>.</summary>
+    /// <exception cref="RunFolderException">The run is damaged, or was computed by another version.</exception>
+    public Task<T> GetOrComputeAsync<T>(
+        RunSnapshot run, string name, Caller caller, Func<RunFolder, T> compute, CancellationToken cancellationToken)
+        where T : notnull => GetOrReadAsync(run, name, caller, async record =>
+        {
+            using var folder = await record.OpenAsync();
+            return await _analyses.ComputeAsync(caller.Name, () => compute(folder));
+        }, cancellationToken);
+
+    /// <summary>Returns a value derived from the record of a run, computing it once for all callers.</summary>
     /// <param name="run">The run.</param>
     /// <param name="name">Distinguishes the values of one run.</param>
     /// <param name="caller">The authenticated user.</param>
     /// <param name="compute">Computes the value.</param>
     /// <param name="cancellationToken">Cancels the wait, but not a computation that has started.</param>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public async Task<T> GetOrComputeAsync<T>(
-        RunSnapshot run, string name, Caller caller, Func<RunFolder, T> compute, CancellationToken cancellationToken)
+    public async Task<T> GetOrReadAsync<T>(
+        RunSnapshot run, string name, Caller caller, Func<RunRecord, Task<T>> compute,
+        CancellationToken cancellationToken)
         where T : notnull
     {
         ArgumentNullException.ThrowIfNull(run);
@@ -212,9 +214,8 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             var started = time.GetTimestamp();
 
             // The computation continues if the request is aborted, because the next request can use the result.
-            using var folder = await _analyses.RunAsync(
-                caller.Name, () => source.OpenAsync(run.Summary.Id, caller, CancellationToken.None));
-            var value = await _analyses.ComputeAsync(caller.Name, () => compute(folder));
+            var value = await _analyses.RunAsync(caller.Name, async () =>
+                await compute(await source.OpenAsync(run.Summary.Id, caller, CancellationToken.None)));
             var until = time.GetUtcNow() + ReuseFactor * time.GetElapsedTime(started);
             AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value)));
             return value;

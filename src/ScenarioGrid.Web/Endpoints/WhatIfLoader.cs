@@ -6,6 +6,8 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Reporting.Records;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
@@ -103,6 +105,15 @@ internal sealed class WhatIfLoader
     private static GridException RejectChange(DiagnosticBag problems) =>
         Reject($"This cannot be simulated: {problems.Sorted()[0].Message}");
 
+    /// <summary>Binds the campaign of a run of any version, because a what-if computes all its figures anew.</summary>
+    private static async Task<(Campaign Campaign, double[]? Reported)> ReadRunAsync(RunRecord record)
+    {
+        var campaign = (await record.ReadInputsAsync()).Bind(record.Catalog);
+        return campaign.Current is null && await new RunViews(record).FindReportAsync() is { ChosenCell: { } cell }
+            ? (campaign, (await RecordedResults.OpenAsync(record)).Columns.Grid.Settings(cell))
+            : (campaign, null);
+    }
+
     private async Task<Campaign> OpenAsync(BookFiles? files)
     {
         var choice = _view.Choice;
@@ -113,16 +124,10 @@ internal sealed class WhatIfLoader
 
         if (choice.Run is { } id && await _cache.FindAsync(_http, id) is { } run)
         {
-            var campaign = await _cache.GetOrComputeAsync(
-                run, "campaign", _http.Caller(), folder => folder.Campaign, _http.RequestAborted);
+            var (campaign, reported) = await _cache.GetOrReadAsync(
+                run, "campaign", _http.Caller(), ReadRunAsync, _http.RequestAborted);
             _view = _view with { Text = campaign.Text };
-            if (campaign.Current is null)
-            {
-                var cells = await _cache.GetOrComputeAsync(
-                    run, "grid", _http.Caller(), TraceableCells.Read, _http.RequestAborted);
-                _reported = cells.Recommendation?.Cell.Settings;
-            }
-
+            _reported = reported;
             return ChangeBook(campaign);
         }
 

@@ -29,7 +29,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
 
     public bool IsCluster => false;
 
-    public async Task<IReadOnlyList<RunSnapshot>> ListAsync(
+    public Task<IReadOnlyList<RunSnapshot>> ListAsync(
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken)
     {
         var old = known.ToDictionary(r => r.Summary.Id);
@@ -39,14 +39,14 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
             var path = Path.Combine(root, id);
             var version = ComputeVersion(path);
             all.Add(old.TryGetValue(id, out var same) && same.Version == version ? same
-                : new RunSnapshot(await RunListItem.ReadAsync(path, catalog, DateTime.UtcNow), version));
+                : new RunSnapshot(RunListItem.Read(path, catalog, DateTime.UtcNow), version));
         }
 
-        return all;
+        return Task.FromResult<IReadOnlyList<RunSnapshot>>(all);
     }
 
-    public Task<RunFolder> OpenAsync(string id, Caller caller, CancellationToken cancellationToken) =>
-        RunFolder.OpenAsync(Path.Combine(root, id), catalog);
+    public Task<RunRecord> OpenAsync(string id, Caller caller, CancellationToken cancellationToken) =>
+        Task.FromResult<RunRecord>(FolderRecord.Open(Path.Combine(root, id), catalog));
 
     public Task<TableSet> FindTablesAsync(IReadOnlyList<string> hashes, Caller caller)
     {

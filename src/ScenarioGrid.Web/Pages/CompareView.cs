@@ -1,5 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Reporting.Formatting;
@@ -42,60 +42,56 @@ public sealed class CompareView : IPageView
     /// <summary>The recommended value of every parameter that either run sweeps.</summary>
     public IReadOnlyList<ValueRow> Settings => field ??=
     [
-        .. _baseline.Campaign.Sweep.Axes.Concat(_candidate.Campaign.Sweep.Axes).DistinctBy(axis => axis.Name)
+        .. _baseline.Columns.Sweep.Settings.Concat(_candidate.Columns.Sweep.Settings).DistinctBy(axis => axis.Name)
             .Select(CreateSettingRow),
     ];
 
-    public IReadOnlyList<MeasureRow> Measures =>
-        field ??= [.. CellComparison.Compare(_baseline.Cell!, _candidate.Cell!, []).Measures.Select(CreateMeasureRow)];
+    public IReadOnlyList<MeasureRow> Measures => field ??=
+    [
+        .. CellComparison.Compare(_baseline.Cell!, _baseline.Settings, _candidate.Cell!, _candidate.Settings, [])
+            .Measures.Select(CreateMeasureRow),
+    ];
 
     public IReadOnlyList<ValueRow> CampaignDifferences => field ??=
     [
-        .. CampaignComparison.Compare(_baseline.Campaign, _candidate.Campaign)
+        .. CampaignComparison.Compare(_baseline.Settings, _candidate.Settings)
             .Select(difference => new ValueRow(difference.Name, difference.From ?? NotSet, difference.To ?? NotSet)),
     ];
 
     /// <summary>Formats a setting of the recommended cell in the same way whether or not the run sweeps it.</summary>
-    private static string FormatSetting(ComparedRun run, Axis axis)
+    private static string FormatSetting(ComparedRun run, SettingColumn setting)
     {
         var cell = run.Cell!;
-        var position = cell.Grid.Axes.ToList().FindIndex(swept => swept.Name == axis.Name);
+        var grid = cell.Columns.Grid;
+        var position = grid.Axes.ToList().FindIndex(swept => swept.Name == setting.Name);
         if (position >= 0)
         {
-            var settings = cell.Grid.Settings(cell.Result.Cell);
-            return ConfigurationText.FormatValue(cell.Grid.Axes[position], settings[position]);
+            return ConfigurationText.FormatValue(grid.Axes[position], grid.Settings(cell.Result.Cell)[position]);
         }
 
-        var instance = run.Campaign.Instances.FirstOrDefault(candidate => candidate.Name == axis.Owner);
-        var index = instance?.Kind.Parameters.ToList().FindIndex(parameter => parameter.Name == axis.Field) ?? -1;
-        var texts = SettingsText.Format(cell);
-        var values = axis.Members.Select(member => texts.GetValueOrDefault(member.Name, NotSet)).Distinct().ToList();
-        var text = values is [var common] ? common : "differs by instance";
-        return index >= 0 && axis is { Target: AxisTarget.Instance, Unit: not null }
-            ? ConfigurationText.FormatValue(axis, instance!.Values[index])
-            : text;
+        var texts = SettingsText.Format(run.Settings.InCommonWith(run.Settings), cell);
+        var names = setting.Members?.Select(member => member.Name) ?? [setting.Name];
+        var values = names.Select(name => texts.GetValueOrDefault(name, NotSet)).Distinct().ToList();
+        return values is [var common] ? Figures.WithDollarSign(common) : "differs by instance";
     }
 
     private static Outcome CreateOutcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)
     {
-        bool Applies(LimitSpec limit) =>
-            limit.Statistic == measure.Statistic && run.Campaign.Measures[limit.Measure].Name == measure.Measure;
-
+        var applicable = run.Columns.Limits.Index().Where(limit => limit.Item.Is(measure.Measure, measure.Statistic))
+            .ToList();
         var limits =
-            from entry in run.Campaign.Limits.Index()
-            let limit = entry.Item
-            where Applies(limit)
-            let text = $"{limit.Symbol} {Figures.FormatExact(limit.Limit, measure.Unit)}"
-            select (text, run.Limits[entry.Index]);
-        double[] bounds = [.. run.Campaign.Limits.Where(Applies).Select(limit => limit.Limit)];
+            from limit in applicable
+            let text = $"{limit.Item.Symbol} {Figures.FormatExact(limit.Item.Limit!.Value, measure.Unit)}"
+            select (text, run.Limits.ElementAtOrDefault(limit.Index) ?? new BadgeView("not stored"));
+        double[] bounds = [.. applicable.Select(limit => limit.Item.Limit!.Value)];
         var value = Figures.FormatPrecise(estimate.Value, measure.Unit, bounds);
         return new Outcome(value, Figures.FormatInterval(estimate, measure.Unit, bounds), limits);
     }
 
-    private ValueRow CreateSettingRow(Axis axis) => new(
-        axis.Label,
-        FormatSetting(_baseline, axis),
-        FormatSetting(_candidate, axis));
+    private ValueRow CreateSettingRow(SettingColumn setting) => new(
+        setting.Label,
+        FormatSetting(_baseline, setting),
+        FormatSetting(_candidate, setting));
 
     private MeasureRow CreateMeasureRow(ComparedMeasure measure)
     {

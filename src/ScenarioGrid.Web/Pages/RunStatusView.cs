@@ -14,7 +14,10 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
 
     public string Owner => run.Owner;
 
-    public string Verdict => run.Verdict;
+    public string Verdict => run.VerdictAndVersion;
+
+    /// <inheritdoc cref="RunListItem.OtherVersion"/>
+    public string? OtherVersion => run.OtherVersion;
 
     public bool HasReport => run.HasReport;
 
@@ -45,10 +48,11 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     /// <summary>The reason why the report is missing, incomplete or unreliable, or an empty string.</summary>
     public string Caveat => run switch
     {
-        { State: "broken" } or { HasLostEvidence: true } => run.Verdict,
+        { State: "broken" } => run.Verdict,
         { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
         { Done: 0 } => "There are no results yet.",
+        { OtherVersion: { } version } => $"This run was {VerdictText.DescribeVersion(version)}.",
         { State: "completed" } => "",
         { State: "running" } => "The run is not complete, so the recommendation may still change.",
         { Owner.Length: > 0 } => "The report covers only some of the configurations.",

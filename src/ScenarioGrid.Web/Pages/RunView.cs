@@ -11,6 +11,9 @@ public sealed record RunView(RunStatusView Run, string? ReportVersion, long Revi
 {
     public PageFrame Frame => PageFrame.ForRun(Run.Id, "") with { Revision = Run.IsRunning ? Revision : null };
 
+    /// <summary>One message for each damaged or missing file.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>The heading and the figures of each configuration with a preliminary result.</summary>
     public IReadOnlyList<string[]> Preliminary { get; init; } = [];
 }

@@ -27,23 +27,19 @@
     }
   };
 
+  // The report runs in a sandbox. It tells this page where its reader is, and its next version is told in turn.
+  let readingPosition;
+  addEventListener('message', ({ source, data }) => {
+    if (source === document.querySelector('iframe')?.contentWindow) readingPosition = data;
+  });
+
   const updateReport = (current, updated) => {
     if (!current) {
       body.append(updated);
     } else if (current.dataset.version !== updated.dataset.version) {
-      // Until its first report has arrived, the frame has no URL to reload.
-      if (current.contentDocument.URL === 'about:blank') {
-        current.replaceWith(updated);
-        return;
-      }
-      const scrollY = current.contentWindow.scrollY;
-      const unfolded = [...current.contentDocument.querySelectorAll('.fold[open]')].map(fold => fold.parentElement.id);
-      current.dataset.version = updated.dataset.version;
-      current.addEventListener('load', () => {
-        for (const fold of current.contentDocument.querySelectorAll('.fold')) fold.open = unfolded.includes(fold.parentElement.id);
-        current.contentWindow.scrollTo(0, scrollY);
-      }, { once: true });
-      current.contentWindow.location.reload();
+      const position = readingPosition;
+      updated.addEventListener('load', () => position && updated.contentWindow.postMessage(position, '*'), { once: true });
+      current.replaceWith(updated);
     }
   };
 

@@ -84,6 +84,8 @@ internal sealed class FakeCampaignService : ICampaignService
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         Task.FromResult(OnGetDecision(Campaigns[campaign]));
 
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) => Task.FromResult<byte[]>([]);
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) => Task.FromResult<byte[]>([]);
 
     /// <summary>Returns the evidence that a cluster would have for a campaign with one shard.</summary>
@@ -143,7 +145,7 @@ internal sealed class FakeCampaignService : ICampaignService
     {
         await RecordCallAsync(nameof(GetClusterStatusAsync));
         SiloSummary Silo(string name, string state) => new(
-            name, ClusterVersion.Compute(
+            name, RunVersion.Compute(
                 BuiltInComponents.Catalog), 0, 40, state, 17, 2e6, ["idle", "small-01 cell 3"], $"host/{name}");
         return new ClusterStatus(
             [.. new[] { Silo("a", "working"), Silo("b", "unresponsive") }.Where(s => !_drained.ContainsKey(s.Silo))],
@@ -191,7 +193,7 @@ internal sealed class FakeCampaign
             Submission = submission,
             Status = new CampaignStatus(submission.Id ?? "small-01", "ada", CampaignState.Running,
                 cells, 0, 0, [], null, null,
-                1_000, 0, ClusterVersion.Compute(BuiltInComponents.Catalog), Priority.Normal,
+                1_000, 0, RunVersion.Compute(BuiltInComponents.Catalog), Priority.Normal,
                 Layout: ResultLayout.ComputeHash(campaign)),
         };
         fake.Entries = shard => fake._entries.TryGetValue(shard, out var list) ? list : [];

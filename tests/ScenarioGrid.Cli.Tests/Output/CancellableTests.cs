@@ -25,5 +25,5 @@ public class CancellableTests
     [Fact]
     public async Task An_exception_of_the_computation_reaches_the_caller() =>
         await Assert.ThrowsAsync<CommandException>(() =>
-        Cancellable.RunAsync<int>(() => throw new CommandException(ExitCode.Usage, "no"), default));
+        Cancellable.RunAsync(int () => throw new CommandException(ExitCode.Usage, "no"), default));
 }

@@ -3,6 +3,8 @@ using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Formats;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Tests.Output;
@@ -14,7 +16,7 @@ public class OutcomePrinterTests(SmallRun run)
     [Fact]
     public async Task The_details_list_every_configuration_and_mark_the_recommended_one()
     {
-        var text = await PrintAsync(await Outcome());
+        var text = LayOut(await Outcome());
 
         Assert.Contains("Configurations (12 of 12)", text);
         Assert.Matches(@"(?m)^\d+ Recommended", string.Join('\n', text));
@@ -48,7 +50,7 @@ public class OutcomePrinterTests(SmallRun run)
         var outcome = await Outcome();
         var campaign = outcome.Campaign with { Objectives = [] };
         var frontier = Frontier.Compute(campaign, outcome.Grid, outcome.Results);
-        var text = await PrintAsync(outcome with { Campaign = campaign, Frontier = frontier });
+        var text = LayOut(outcome with { Campaign = campaign, Frontier = frontier });
         Assert.Contains("Configurations not shown: 9; use --output csv to list all.", text);
     }
 
@@ -58,9 +60,6 @@ public class OutcomePrinterTests(SmallRun run)
         return StoredRun.Analyse(folder);
     }
 
-    private static async Task<string[]> PrintAsync(RunOutcome outcome) => (await ConsoleRun.RunAsync(() =>
-    {
-        OutcomePrinter.PrintDetails(outcome, runFolder: null, new Terminal(noColor: true));
-        return Task.FromResult(0);
-    })).OutLines;
+    private static string[] LayOut(RunOutcome outcome) =>
+        [.. new TerminalSummary(new ReportData(outcome)).LayOutDetails(width: 120).Select(line => line.ToString())];
 }

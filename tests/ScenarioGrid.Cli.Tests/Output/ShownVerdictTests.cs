@@ -26,8 +26,7 @@ public sealed class ShownVerdictTests : IDisposable
         (await RunAsync(name)).Expect(exit);
 
         Assert.Equal(reasons.Split(' '), await VerdictOutputs.AssertAgreementAsync(Run));
-        using var folder = await RunFolder.OpenAsync(Run, BuiltInComponents.Catalog);
-        var compared = ComparedRun.Read(folder);
+        var compared = await ComparedRun.ReadAsync(FolderRecord.Open(Run, BuiltInComponents.Catalog));
         var badge = BadgeView.FromReason(reasons == "hidden-loss" ? StatusReason.HiddenLoss : StatusReason.Checked);
         Assert.Equal(badge, compared.Verdict);
         Assert.Equal([badge], compared.Limits);

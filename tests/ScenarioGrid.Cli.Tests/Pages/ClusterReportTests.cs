@@ -2,6 +2,7 @@ using System.Net;
 using ScenarioGrid.Cli.Tests.Connection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Models;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -35,7 +36,7 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
             Assert.Equal(HttpStatusCode.OK, (await site.Client.GetAsync($"/runs/{Id}/{page}")).StatusCode);
         }
 
-        Assert.True((await runs.OpenAsync(Id, Caller.Local, default)).IsInMemory);
+        Assert.True((await FetchAsync(runs, Id)).IsInMemory);
         Assert.Single(_service.Calls, call => call == nameof(ICampaignService.GetResultsAsync));
     }
 
@@ -46,11 +47,11 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         _service.Campaigns[Id] = campaign;
         var runs = CreateRuns(long.MaxValue);
         campaign.AddResults(_small.Results.Take(5));
-        var growing = await runs.OpenAsync(Id, Caller.Local, default);
+        var growing = await FetchAsync(runs, Id);
 
         campaign.AddResults(_small.Results.Skip(5));
         campaign.Complete(_small.Results);
-        var complete = await runs.OpenAsync(Id, Caller.Local, default);
+        var complete = await FetchAsync(runs, Id);
 
         Assert.Equal(5, growing.Count);
         Assert.Equal(campaign.Status.ResultHash, complete.Manifest.ResultHash);
@@ -59,16 +60,15 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
     [Fact]
     public async Task The_least_recently_used_run_is_evicted_to_make_room()
     {
-        var bytes = (await CreateRuns(long.MaxValue).OpenAsync(Id, Caller.Local, default)).Digest.Decision
-            .ShortlistBytes;
+        var bytes = (await FetchAsync(CreateRuns(long.MaxValue), Id)).Digest.Decision.ShortlistBytes;
         var runs = CreateRuns(bytes * 3 / 2);
         _service.Campaigns["other"] = FakeCampaign.Completed(_small.Submission with { Id = "other" }, _small.Results);
 
-        var first = await runs.OpenAsync(Id, Caller.Local, default);
-        var other = await runs.OpenAsync("other", Caller.Local, default);
+        var first = await FetchAsync(runs, Id);
+        var other = await FetchAsync(runs, "other");
 
-        Assert.Same(other, await runs.OpenAsync("other", Caller.Local, default));
-        Assert.NotSame(first, await runs.OpenAsync(Id, Caller.Local, default));
+        Assert.Same(other, await FetchAsync(runs, "other"));
+        Assert.NotSame(first, await FetchAsync(runs, Id));
     }
 
     [Fact]
@@ -112,6 +112,9 @@ public sealed class ClusterReportTests(SmallRun run) : IAsyncLifetime
         release.SetResult();
         await Task.WhenAll(pages);
     }
+
+    private static async Task<RunFolder> FetchAsync(ClusterRuns runs, string id) =>
+        await (await runs.OpenAsync(id, Caller.Local, default)).OpenAsync();
 
     private ClusterRuns CreateRuns(long maxResultBytes) =>
         new(_service, BuiltInComponents.Catalog, "http://grid.example",

@@ -113,7 +113,7 @@ public sealed class EditorFilesTests : IDisposable
         (await site.Client.PostAsync("/what-if", form)).EnsureSuccessStatusCode();
 
         var status = Assert.Single(await grid.Service.ListAsync(Caller.Local));
-        using var run = await runs.OpenAsync(status.Campaign, Caller.Local, default);
+        using var run = await (await runs.OpenAsync(status.Campaign, Caller.Local, default)).OpenAsync();
         Assert.Equal(["positions.csv", "assets.csv"], Assert.Single(run.Manifest.Tables!).Files);
 
         using var ofRun = new FormUrlEncodedContent([new("source", $"run/{status.Campaign}")]);

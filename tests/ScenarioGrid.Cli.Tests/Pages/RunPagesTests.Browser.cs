@@ -1,5 +1,7 @@
+using System.Text;
 using Microsoft.Playwright;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Records;
 using ScenarioGrid.Models;
 using ScenarioGrid.Runs;
 using static Microsoft.Playwright.Assertions;
@@ -24,15 +26,58 @@ public sealed partial class RunPagesTests
         await _site.AssertHealthyAsync(runList, $"all-{width}-{scheme}");
 
         var page = await _site.OpenAsync("runs/live", width, scheme);
-        var firstLoadTime = await page.EvaluateAsync<double>("Date.now()");
+        var firstVersion = await page.Locator("iframe").GetAttributeAsync("data-version");
         run.Add([.. source.Read().Skip(2)]);
         File.Copy(Path.Combine(small.Run, "decision.bin"), Path.Combine(run.FullPath, "decision.bin"));
         run.End("completed", 1);
 
         await Expect(page.Locator("main")).ToContainTextAsync("completed");
-        await page.WaitForFunctionAsync("time => frames[0].performance.timeOrigin > time", firstLoadTime);
+        await Expect(page.Locator("iframe")).Not.ToHaveAttributeAsync("data-version", firstVersion!);
         await Expect(page.FrameLocator("iframe").Locator("#first-screen")).ToBeVisibleAsync();
         await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task A_stored_page_of_another_person_runs_without_the_session()
+    {
+        const string Page = """
+            <p id="reached"></p><script>
+            const tryIt = async (name, act) => { try { await act(); return name; } catch { return ''; } };
+            Promise.all([tryIt('parent', () => parent.document.body), tryIt('cookie', () => document.cookie),
+              tryIt('request', () => fetch('../..', { mode: 'no-cors' }))])
+              .then(names => reached.textContent = `reached [${names.join('')}]`);
+            </script>
+            """;
+        var run = new RunCopy(small, _site.Root);
+        FolderRecord.Open(run.Folder, BuiltInComponents.Catalog)
+            .Amend(RecordFile.From(RunLayout.Page, Encoding.UTF8.GetBytes(Page)));
+
+        // Its own address leads to the page of the run, whose frame it cannot leave.
+        var page = await _site.OpenAsync("runs/done/report");
+
+        await Expect(page.FrameLocator("iframe").Locator("#reached")).ToHaveTextAsync("reached []");
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task A_new_version_of_a_report_keeps_the_position_of_its_reader()
+    {
+        using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
+        using var run = RunFolder.Create(
+            _site.Root, "live", source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
+        run.Add([.. source.Read().Take(2)]);
+        var page = await _site.OpenAsync("runs/live");
+        var fold = page.FrameLocator("iframe").Locator("#inputs > .fold");
+        await fold.Locator("> summary").ClickAsync();
+        var firstVersion = await page.Locator("iframe").GetAttributeAsync("data-version");
+
+        run.End("interrupted", 1);
+        run.Dispose();
+
+        await Expect(page.Locator("iframe")).Not.ToHaveAttributeAsync("data-version", firstVersion!);
+        await Expect(fold).ToHaveAttributeAsync("open", "");
+        await Expect(fold).ToBeInViewportAsync();
     }
 
     [SkippableFact]

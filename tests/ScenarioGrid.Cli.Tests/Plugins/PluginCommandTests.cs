@@ -55,11 +55,12 @@ public sealed class PluginCommandTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task A_run_opens_with_its_plug_in_and_names_the_plug_in_without_it()
+    public async Task A_run_is_read_without_its_plug_in_and_names_it_when_it_must_compute()
     {
         await RunAsync();
 
-        string[][] commands = [["show"], ["verify"], ["trace", "--cell", "0"], ["resume"]];
+        (await ConsoleRun.RunAsync("show", "first", "--runs", _runs.Path)).Expect(ExitCode.Ok);
+        string[][] commands = [["verify"], ["trace", "--cell", "0"], ["resume"]];
         foreach (var command in commands)
         {
             string[] arguments = [.. command, "first", "--runs", _runs.Path];
@@ -95,16 +96,19 @@ public sealed class PluginCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Stored_results_are_not_read_with_a_build_whose_measures_are_in_another_order()
+    public async Task Stored_results_keep_their_names_with_a_build_whose_measures_are_in_another_order()
     {
         // Both builds have two measures, and the campaign names only the one that they have in common.
         await RunAsync("--set", "objectives={robustness: minimise fund.shortfall.mean}");
         using var rebuilt = new PluginCopy().Rename("CarryingCost", "TreasuryCost");
 
-        var ended = await ConsoleRun.RunAsync("show", "first", "--runs", _runs.Path, "--plugin", rebuilt.Dll);
+        string[] export = ["export", "first", "--runs", _runs.Path];
+        var exported = await ConsoleRun.RunAsync([.. export, "--plugin", rebuilt.Dll]);
+        var verified = await ConsoleRun.RunAsync("verify", "first", "--runs", _runs.Path, "--plugin", rebuilt.Dll);
 
-        Assert.StartsWith("LAYOUT_CHANGED", Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines));
-        Assert.Empty(ended.Out);
+        Assert.Contains("fund.carryingCost.mean", exported.Out);
+        Assert.Equal((await WithPluginAsync(export)).Out, exported.Out);
+        Assert.StartsWith("OTHER_VERSION", Assert.Single(verified.Expect(ExitCode.Usage).ErrorLines));
     }
 
     [Fact]

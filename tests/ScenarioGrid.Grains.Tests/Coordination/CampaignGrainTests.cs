@@ -9,6 +9,7 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Tests.Coordination;
 
@@ -79,7 +80,7 @@ public sealed class CampaignGrainTests
         silo.UseInMemoryReminderService().AddDurableCampaigns().AddOutgoingGrainCallFilter(HoldAsync);
         if (Interlocked.Increment(ref _silos) == 1)
         {
-            var engine = hasOtherEngine ? "other" : ClusterVersion.Compute(TestCluster.Catalog);
+            var engine = hasOtherEngine ? "other" : RunVersion.Compute(TestCluster.Catalog);
             silo.Services.AddSingleton(services => new LocalSilo(
                 services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString(), workers: 0, engine,
                 services.GetRequiredService<SiloFence>(), TimeProvider.System));

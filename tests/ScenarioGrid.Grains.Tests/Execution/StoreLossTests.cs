@@ -3,6 +3,7 @@ using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Tests.JobStore;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Tests.Execution;
 
@@ -44,7 +45,7 @@ public sealed class StoreLossTests
         // The campaign is written directly to the store, so no silo has its plan and each must read its text.
         var submission = new CampaignSubmission(Text, BlockPaths: 64, Id: "job", IsPartitioned: isPartitioned);
         await new CampaignRepository(cluster.Store, new AdmissionLimits()).AcceptAsync(
-            submission, "job", Cells, Caller.Local.Name, ClusterVersion.Compute(TestCluster.Catalog));
+            submission, "job", Cells, Caller.Local.Name, RunVersion.Compute(TestCluster.Catalog));
         var (status, _) = await cluster.Run(submission);
         Assert.True(reads > FailedReads);
         Assert.Equal((CampaignState.Completed, Cells, 0), (status.State, status.Done, status.Failed));

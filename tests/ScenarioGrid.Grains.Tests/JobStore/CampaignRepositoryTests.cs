@@ -3,6 +3,7 @@ using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Tests.Coordination;
 using ScenarioGrid.Models;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Tests.JobStore;
 
@@ -142,7 +143,7 @@ public sealed class CampaignRepositoryTests
     [Fact]
     public async Task A_campaign_whose_text_was_damaged_in_the_store_is_not_computed()
     {
-        var engine = ClusterVersion.Compute(BuiltInComponents.Catalog);
+        var engine = RunVersion.Compute(BuiltInComponents.Catalog);
         var submission = JobStoreFixture.Submission("seed: 1", "job");
         await _grid.Campaigns.AcceptAsync(submission, "name", cells: 1, "ann", engine);
         Assert.Equal("seed: 1", (await _grid.Campaigns.FindWithSubmissionAsync("job", engine))!.Value.Submission.Text);

@@ -33,6 +33,9 @@ public sealed class SimulatedCampaignService(Simulation simulation, Node client)
     public Task<byte[]> GetDecisionAsync(string campaign, Caller caller) =>
         Call(service => service.GetDecisionAsync(campaign, caller));
 
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) =>
+        Call(service => service.GetRecordAsync(campaign, caller));
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) =>
         Call(service => service.GetMapAsync(campaign, caller));
 

@@ -8,6 +8,7 @@ using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
 using ScenarioGrid.Grains.Scheduling;
 using ScenarioGrid.Models;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
@@ -38,7 +39,7 @@ public sealed class SimulatedSilo
         var log = new TraceLog(Node);
         _plans = new PlanCache(campaigns, TestCluster.Catalog);
         Local = new LocalSilo(
-            name, simulation.Options.Slots, ClusterVersion.Compute(BuiltInComponents.Catalog), Fence, time);
+            name, simulation.Options.Slots, RunVersion.Compute(BuiltInComponents.Catalog), Fence, time);
         var monitor = new StoreMonitor(store, Local, time, log.Create<StoreMonitor>());
         var cluster = new ClusterView(_runtime, time);
         var decisions = new SimulatedDecision(simulation, _plans);

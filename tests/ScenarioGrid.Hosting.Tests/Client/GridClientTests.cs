@@ -1,3 +1,5 @@
+using System.Text;
+using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Client;
@@ -5,7 +7,10 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Html;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Hosting;
 
@@ -49,6 +54,45 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
 
         AssertEqual(await CampaignRunner.RunAsync(campaign), result);
         Assert.Equal((24, 24, 24), (progress.Latest.Cells, progress.Latest.Done, result.Results.Count));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_stored_record_gives_the_result_without_the_engine(bool usesHttp)
+    {
+        var campaign = Parse(Bridge);
+        await using var grid = await GridClient.ConnectAsync(usesHttp ? HttpAddress : $"redis://{silos.Redis.Address}");
+        var id = (await grid.SubmitAsync(campaign)).Campaign;
+        var decided = await grid.GetResultAsync(id, campaign.Catalog);
+
+        // An empty catalog belongs to another version, and cannot bind the campaign.
+        var stored = await grid.GetResultAsync(id, new ComponentCatalog());
+        var page = await (await grid.GetRecordAsync(id, new ComponentCatalog())).ReadAsync(RunLayout.Page);
+
+        static object Summarise(CampaignResult result) => (
+            result.Assessment.Reason, result.Assessment.Action, result.Assessment.Counts, result.ResultHash,
+            result.Frontier.Recommendation!.Cell.Index,
+            result.Assessment.GetVerdict(result.Frontier.Recommendation.Cell),
+            result.GetEstimate(7, "bridge.liquid.p50"), result.GetSettings(7)["bridge.liquidity"]);
+        Assert.Equal(Summarise(decided), Summarise(stored));
+        Assert.Throws<InvalidOperationException>(() => stored.Campaign);
+        Assert.Contains(ReportAssets.ChartLibrary, Encoding.UTF8.GetString(page!), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_record_counts_towards_the_store_and_is_removed_with_its_campaign()
+    {
+        var store = silos.First.Services.GetRequiredService<IJobStore>();
+        await using var grid = await GridClient.ConnectAsync(HttpAddress);
+        var id = (await grid.SubmitAsync(Parse($"{Bridge}\nseed: 77"))).Campaign;
+        await grid.GetResultAsync(id, BuiltInComponents.Catalog);
+        var stored = await store.ReadAsync(StoreKeys.Record(id), StoreKeys.Campaign(id));
+
+        await grid.Service.RemoveAsync(id, grid.Caller);
+
+        Assert.InRange(stored[0].Value!.Length, 10_000, CampaignRecord.Read(stored[1].Value!).Size.RecordBytes);
+        Assert.Null((await store.ReadAsync(StoreKeys.Record(id)))[0].Value);
     }
 
     [Fact]

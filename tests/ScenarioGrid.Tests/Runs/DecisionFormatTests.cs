@@ -6,9 +6,9 @@ namespace ScenarioGrid.Tests.Runs;
 public class DecisionFormatTests
 {
     [Fact]
-    public void Evidence_of_another_layout_is_not_read_as_empty()
+    public void Evidence_for_other_results_is_not_read()
     {
         Assert.NotNull(DecisionFormat.Read(DecisionFormat.Write(DecisionEvidence.None, "hash"), "hash"));
-        Assert.Null(DecisionFormat.Read(Checksum.Prepend("{}"u8.ToArray(), "hash"), "hash"));
+        Assert.Null(DecisionFormat.Read(DecisionFormat.Write(DecisionEvidence.None, "other"), "hash"));
     }
 }

@@ -22,9 +22,9 @@ public sealed class FeedbackTableTests : IDisposable
     {
         using var folder = CreateFolder();
 
-        FeedbackTable.Write(folder, Attributions);
+        folder.AmendRecord(new RecordFile(RunLayout.Feedback, to => FeedbackTable.WriteAsync(to, Attributions).Wait()));
 
-        using var file = ChecksummedParquet.Open(Path.Combine(folder.FullPath, FeedbackTable.Name, "part-0.parquet"));
+        using var file = ChecksummedParquet.Open(Path.Combine(folder.FullPath, RunLayout.Feedback));
         Assert.Equal(Attributions.Select(loop => loop.Cell), await file.ReadAsync<long>(0));
         Assert.Equal(Attributions.Select(loop => loop.Instance), await file.ReadTextsAsync(1));
         Assert.Equal(Attributions.Select(loop => loop.Liquidated.AddedLowerBound), await file.ReadAsync<double>(4));

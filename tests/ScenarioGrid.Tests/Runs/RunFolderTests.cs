@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
@@ -17,19 +18,17 @@ public sealed class RunFolderTests : IDisposable
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
-    [Theory]
-    [InlineData(RunManifest.CurrentSchema - 1, "older")]
-    [InlineData(RunManifest.CurrentSchema + 1, "newer")]
-    public async Task A_folder_with_another_schema_version_is_rejected(int schema, string reason)
+    [Fact]
+    public async Task A_folder_with_a_newer_schema_is_rejected()
     {
         using var folder = RunFolder.Create(_root, "run", SmallCampaign, BlockPaths, DateTime.UnixEpoch);
-        var manifest = folder.Manifest with { Schema = schema };
+        var manifest = folder.Manifest with { Schema = RunManifest.CurrentSchema + 1 };
         await File.WriteAllBytesAsync(Path.Combine(folder.FullPath, "manifest.json"), manifest.ToBytes());
 
         var error = await Assert.ThrowsAsync<RunFolderException>(
             () => RunFolder.OpenAsync(folder.FullPath, BuiltInComponents.Catalog));
 
-        Assert.Contains(reason, error.Message, StringComparison.Ordinal);
+        Assert.Contains("newer", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -41,7 +40,7 @@ public sealed class RunFolderTests : IDisposable
         var part = Path.Combine(folder.FullPath, "cells", "part-0.parquet");
 
         await Assert.ThrowsAsync<InvalidDataException>(
-            () => new ResultTable(reordered, folder.Grid).ReadAsync(part));
+            () => new ResultTable(RunColumns.From(reordered)).ReadAsync(File.ReadAllBytes(part), folder.Count));
     }
 
     [Fact]

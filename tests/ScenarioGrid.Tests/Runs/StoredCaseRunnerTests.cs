@@ -63,18 +63,24 @@ public sealed class StoredCaseRunnerTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
-    public void Only_other_evidence_for_the_same_results_supersedes_a_decision()
+    public async Task Only_other_evidence_for_the_same_results_supersedes_a_decision()
     {
         using var folder = Sweep("run");
+        using var source = Sweep("source");
         Decide(folder, TacticCampaigns.CreateRunner(_campaign));
-        var evidence = StoredDecision.ReadOrPending(folder, folder.ResultHash);
+        var evidence = StoredDecision.ReadOrPending(folder);
         folder.End("completed", seconds: 0);
         var corrected = evidence with { Reruns = null };
+        Task<bool> IsSupersededByAsync(byte[] latest)
+        {
+            StoredDecision.Save(source, latest);
+            return folder.ToRecord().IsSupersededByAsync(source.ToRecord());
+        }
 
-        Assert.True(StoredDecision.IsSupersededBy(folder, DecisionFormat.Write(corrected, folder.ResultHash)));
-        Assert.False(StoredDecision.IsSupersededBy(folder, DecisionFormat.Write(evidence, folder.ResultHash)));
-        Assert.False(StoredDecision.IsSupersededBy(folder, DecisionFormat.Write(corrected, "other results")));
-        Assert.False(StoredDecision.IsSupersededBy(folder, []));
+        Assert.True(await IsSupersededByAsync(DecisionFormat.Write(corrected, folder.ResultHash)));
+        Assert.False(await IsSupersededByAsync(DecisionFormat.Write(evidence, folder.ResultHash)));
+        Assert.False(await IsSupersededByAsync(DecisionFormat.Write(corrected, "other results")));
+        Assert.False(await IsSupersededByAsync([]));
     }
 
     private static byte[] Decide(RunFolder folder, ICaseRunner runner)

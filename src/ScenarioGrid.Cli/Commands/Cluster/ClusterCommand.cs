@@ -8,7 +8,7 @@ using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Local;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Hosting.Settings;
-using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 

@@ -117,7 +117,8 @@ internal static class SubmitCommand
     {
         try
         {
-            using var folder = await RemoteRun.OpenAsync(link.ToRemoteCluster(catalog), id, runs);
+            var cluster = link.ToRemoteCluster(catalog);
+            using var folder = await RemoteRun.OpenAsync(cluster, id, runs);
             folder.Continue(DateTime.UtcNow);
             var progress = new ClusterProgress(terminal);
             var silos = new SiloList(link);
@@ -132,7 +133,7 @@ internal static class SubmitCommand
                 progress.Show(latest, await silos.GetAsync(latest));
             }
 
-            var sweep = new FollowedSweep(new RemoteRun(link.Client, folder), ShowAsync);
+            var sweep = new FollowedSweep(new RemoteRun(cluster, folder), ShowAsync);
             var status = await new RunPipeline(folder, sweep, new TerminalScreen(terminal, output)).RunAsync(stop);
             RunHints.PrintNextSteps(folder, ClusterProgress.Summarise(sweep.Status), terminal);
             return ExitCode.FromStatus(status);

@@ -1,10 +1,9 @@
 using System.Globalization;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Runs;
+using ScenarioGrid.Reporting.Records;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -15,43 +14,46 @@ internal static class CellName
     private const string Recommended = "recommended";
 
     /// <summary>Returns the number of a cell of a run. It does not check that a given number exists.</summary>
-    /// <param name="folder">The run.</param>
+    /// <param name="run">The run.</param>
     /// <param name="name">The cell. If it is empty, it is the current one, or else the one in the reports.</param>
-    public static long Find(RunFolder folder, string name)
+    public static async Task<long> FindAsync(RunViews run, string name)
     {
-        if (FindInCampaign(folder.Campaign, name, folder.Id) is { } known)
+        var columns = await run.Record.GetColumnsAsync();
+        if (FindInCampaign(columns.Sweep.Presets, columns.Sweep.Current, name, run.Record.Id) is { } known)
         {
             return known;
         }
 
-        var state = StoredDecision.GetState(folder);
+        var report = await run.FindReportAsync();
         var isRefused = name == Recommended
-            && (StoredDecision.IsLost(folder) || state.Frontier.Recommendation?.Action == RecommendedAction.None);
-        return (isRefused ? null : ComparedCell.FindDefault(state)) ?? throw new CommandException(
-            ExitCode.Usage, $"{folder.Id} recommends no configuration; name one by its number");
+            && report is null or { ChosenCell: not null, Action: RecommendedAction.None };
+        var cell = report?.ChosenCell ?? (columns.Grid.Count == 1 ? 0 : null);
+        return (isRefused ? null : cell) ?? throw new CommandException(
+            ExitCode.Usage, $"{run.Record.Id} recommends no configuration; name one by its number");
     }
 
     /// <summary>Returns the number of a cell of a campaign that has not been run.</summary>
-    public static long Find(Campaign campaign, string name, string file) => FindInCampaign(campaign, name, file)
+    public static long Find(Campaign campaign, string name, string file) =>
+        FindInCampaign(campaign.Sweep.Presets, campaign.Current, name, file)
         ?? throw new CommandException(ExitCode.Usage, "only a run has a recommendation; name the run, not its file");
 
     /// <summary>Returns the number of a cell, or null if it depends on the results.</summary>
-    private static long? FindInCampaign(Campaign campaign, string name, string source)
+    private static long? FindInCampaign(IEnumerable<Preset> presets, long? current, string name, string source)
     {
         if (long.TryParse(name, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
             return number;
         }
 
-        if (campaign.Sweep.Presets.FirstOrDefault(p => p.Name == name) is { } preset)
+        if (presets.FirstOrDefault(p => p.Name == name) is { } preset)
         {
             return preset.Cell;
         }
 
         CommonOptions.Require(name is "" or Current or Recommended,
             $"'{name}' is not a configuration; write its number, current or recommended, or the name of a preset");
-        CommonOptions.Require(name != Current || campaign.Current is not null,
+        CommonOptions.Require(name != Current || current is not null,
             $"{source} has no current configuration; add current: to its campaign");
-        return name == Recommended ? null : campaign.Current;
+        return name == Recommended ? null : current;
     }
 }

@@ -6,7 +6,6 @@ using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
@@ -14,6 +13,10 @@ namespace ScenarioGrid.Cli.Commands.Inputs;
 /// <summary>The argument and options that select a run, which is fetched from a cluster if necessary.</summary>
 internal sealed class RunInput
 {
+    /// <summary>The size above which the results of an earlier copy are checked only by commands that read them.
+    /// </summary>
+    private const int MaxCheckedCells = 4 * RunFolder.CellsPerShard;
+
     /// <summary>The retry timeout when --cluster was not given and a local copy of the run exists.</summary>
     private static readonly TimeSpan ShortTimeout = TimeSpan.FromSeconds(3);
 
@@ -32,34 +35,26 @@ internal sealed class RunInput
         CommonOptions.AddTo(command, Runs, Cluster);
     }
 
-    /// <summary>Warns that a run of another engine is described and replayed with this engine's defaults.</summary>
-    public static void WarnOfOtherEngine(RunFolder folder, Terminal terminal)
-    {
-        if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
-        {
-            terminal.WriteMessage($"{folder.Id} was computed by version {folder.Manifest.Engine}, whose defaults and "
-                + "models may differ from those of this version; run the campaign again to be sure");
-        }
-    }
+    /// <summary>Opens the run in order to compute, like
+    /// <see cref="ReadAsync(ParseResult, Terminal, CancellationToken)"/>.
+    /// </summary>
+    /// <exception cref="RunFolderException">Another version has computed the run.</exception>
+    public async Task<RunFolder> OpenAsync(ParseResult parsed, Terminal terminal, CancellationToken stop) =>
+        await (await ReadAsync(parsed, terminal, stop)).OpenAsync();
 
-    /// <summary>Opens the run after fetching any missing results from the cluster.</summary>
+    /// <summary>Opens the record of the run after fetching any missing results from the cluster.</summary>
     /// <exception cref="CommandException">No run matches, or several do.</exception>
-    public Task<RunFolder> OpenAsync(ParseResult parsed, Terminal terminal, CancellationToken stop) =>
-        OpenAsync(parsed, parsed.GetValue(Run)!, terminal, stop);
+    public Task<FolderRecord> ReadAsync(ParseResult parsed, Terminal terminal, CancellationToken stop) =>
+        ReadAsync(parsed, parsed.GetValue(Run)!, terminal, stop);
 
-    /// <summary>Opens a run with another id, using the same options.</summary>
-    public async Task<RunFolder> OpenAsync(ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
-    {
-        var folder = await OpenOrFetchAsync(parsed, id, terminal, stop);
-        if (StoredDecision.IsLost(folder))
-        {
-            terminal.WriteMessage(RunHints.DescribeLostEvidence(folder));
-        }
+    /// <summary>Opens the record of a run with another id, using the same options.</summary>
+    public async Task<FolderRecord> ReadAsync(
+        ParseResult parsed, string id, Terminal terminal, CancellationToken stop) =>
+        FolderRecord.Open(
+            await FindOrFetchAsync(parsed, id, terminal, stop), parsed.GetCatalog(), terminal.WriteMessage);
 
-        return folder;
-    }
-
-    private async Task<RunFolder> OpenOrFetchAsync(
+    /// <summary>Returns the folder of a run.</summary>
+    private async Task<string> FindOrFetchAsync(
         ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
     {
         var root = parsed.GetValue(Runs)!;
@@ -69,17 +64,17 @@ internal sealed class RunInput
         var hasLocalCopy = localPath is not null;
         if (CommonOptions.IsPath(id) || ClusterOption.Find(clusterText) is not { } address)
         {
-            return await CommonOptions.OpenAsync(root, id, catalog);
+            return CommonOptions.GetRunPath(root, id);
         }
 
         // A run computed on this machine takes precedence unless --cluster is given.
-        var isLocalRun = hasLocalCopy && RunManifest.Read(Path.Combine(localPath!, RunLayout.Manifest)).Cluster is null;
+        var isLocalRun = hasLocalCopy && FolderRecord.Open(localPath!, catalog).Manifest.Cluster is null;
         var isExplicit = clusterText is not null;
         if (isLocalRun && !isExplicit)
         {
             terminal.WriteMessage($"{id} is a local run; for the campaign with this id on the cluster, add --cluster "
                 + $"{address}");
-            return await CommonOptions.OpenAsync(root, id, catalog);
+            return CommonOptions.GetRunPath(root, id);
         }
 
         try
@@ -92,18 +87,18 @@ internal sealed class RunInput
             or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })
         {
             terminal.WriteMessage($"{e.Message}; using the results fetched earlier");
-            return await CommonOptions.OpenAsync(root, id, catalog);
+            return CommonOptions.GetRunPath(root, id);
         }
         catch (GridException e) when (hasLocalCopy && !isExplicit
             && e.Code is GridErrorCode.Unauthenticated or GridErrorCode.Forbidden)
         {
             terminal.WriteMessage($"{e.CodeText}: {e.Message}; using the results fetched earlier");
-            return await CommonOptions.OpenAsync(root, id, catalog);
+            return CommonOptions.GetRunPath(root, id);
         }
     }
 
     /// <summary>Downloads what the cluster has now, unless another process is writing the run.</summary>
-    private static async Task<RunFolder> FetchAsync(
+    private static async Task<string> FetchAsync(
         RemoteCluster cluster, CampaignStatus status, string root, Terminal terminal, CancellationToken stop)
     {
         if (!status.HasEnded)
@@ -116,30 +111,35 @@ internal sealed class RunInput
             terminal.WriteMessage($"{status.Campaign}: {status.DescribeTasks()}");
         }
 
-        var folder = await RemoteRun.OpenAsync(cluster, status.Campaign, root);
-        try
+        var source = await ClusterRecord.OpenAsync(cluster, status, terminal.WriteMessage);
+        var copy = RemoteRun.FindCopy(source, root);
+        var isUpToDate = copy is not null && await RemoteRun.IsUpToDateAsync(copy, source);
+        if (isUpToDate && status.Cells > MaxCheckedCells)
         {
-            var remote = new RemoteRun(cluster.Client, folder);
-            if (await remote.IsUpToDateAsync(status) || (!folder.HasLock && RunFolder.IsLocked(folder.FullPath)))
-            {
-                return folder;
-            }
-
-            folder.Continue(DateTime.UtcNow);
-            if (status.Done > folder.Count)
-            {
-                var text = FormattableString.Invariant($"fetching {status.Done - folder.Count} configurations ...");
-                terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Fetch, text));
-            }
-
-            await new RunPipeline(folder, new FetchedSweep(remote, status), new SilentScreen()).RunAsync(stop);
-            terminal.HideProgress();
-            return folder;
+            return copy!.Folder;
         }
-        catch
+
+        if (await source.FindColumnsAsync() is null)
         {
-            folder.Dispose();
-            throw;
+            return (copy ?? await FolderRecord.CreateStatusCopyAsync(root, source)).Folder;
         }
+
+        using var folder = await RemoteRun.OpenAsync(source, root);
+        if ((isUpToDate && folder.Count == status.Cells) || (!folder.HasLock && RunFolder.IsLocked(folder.FullPath)))
+        {
+            return folder.FullPath;
+        }
+
+        folder.Continue(DateTime.UtcNow);
+        if (status.Done > folder.Count)
+        {
+            var text = FormattableString.Invariant($"fetching {status.Done - folder.Count} configurations ...");
+            terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Fetch, text));
+        }
+
+        var sweep = new FetchedSweep(new RemoteRun(cluster, folder), status);
+        await new RunPipeline(folder, sweep, new SilentScreen()).RunAsync(stop);
+        terminal.HideProgress();
+        return folder.FullPath;
     }
 }

@@ -41,7 +41,7 @@ internal static class SubmissionId
     public static string FromContent(CampaignSubmission submission, Campaign campaign)
     {
         var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(submission.Text));
-        var version = ClusterVersion.Compute(campaign.Catalog);
+        var version = RunVersion.Compute(campaign.Catalog);
         var content = FormattableString.Invariant(
             $"{inputHash} {submission.BlockPaths} {submission.IsPartitioned} {submission.Priority} {version}");
         var suffix = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(content))[..HashLength];

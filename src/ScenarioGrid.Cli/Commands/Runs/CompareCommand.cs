@@ -6,10 +6,12 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
@@ -45,15 +47,13 @@ internal static class CompareCommand
             var terminal = new Terminal(parsed.GetValue(noColor));
             var baseline = Split(parsed.GetValue(from.Run)!);
             var other = Split(parsed.GetValue(to)!);
-            using var fromRun = await from.OpenAsync(parsed, baseline.Run, terminal, stop);
-            using var toRun = baseline.Run == other.Run
-                ? null
-                : await from.OpenAsync(parsed, other.Run, terminal, stop);
-            var fromCell = Read(fromRun, baseline.Cell);
-            var toCell = Read(toRun ?? fromRun, other.Cell);
+            var fromRun = await from.ReadAsync(parsed, baseline.Run, terminal, stop);
+            var toRun = baseline.Run == other.Run ? fromRun : await from.ReadAsync(parsed, other.Run, terminal, stop);
+            var (fromCell, fromSettings) = await ReadAsync(fromRun, baseline.Cell);
+            var (toCell, toSettings) = await ReadAsync(toRun, other.Cell);
             var problems = new DiagnosticBag();
             var changeLimits = (parsed.GetValue(limits) ?? [])
-                .Select(text => ChangeLimit.Parse(text, toCell.Campaign, problems)).ToList();
+                .Select(text => ChangeLimit.Parse(text, toCell.Columns, problems)).ToList();
             var unknown = changeLimits.OfType<ChangeLimit>().Where(l => fromCell.Find(l.Measure, l.Statistic) is null);
             foreach (var limit in unknown)
             {
@@ -67,7 +67,7 @@ internal static class CompareCommand
                 throw new CommandException(problems);
             }
 
-            var comparison = CellComparison.Compare(fromCell, toCell, [.. changeLimits.Select(limit => limit!)]);
+            var comparison = CellComparison.Compare(fromCell, fromSettings, toCell, toSettings, changeLimits!);
             if (parsed.GetValue(output) == "table")
             {
                 Print(comparison, Title(baseline.Run, fromCell), Title(other.Run, toCell), terminal);
@@ -77,7 +77,9 @@ internal static class CompareCommand
                 Write(comparison, parsed.GetValue(output)!, terminal);
             }
 
-            AdviseMorePaths(comparison, changeLimits.OfType<ChangeLimit>(), [fromRun, toRun], terminal);
+            FolderRecord[] runs = [.. new[] { fromRun, toRun }.Distinct()];
+            Array.ForEach(runs, run => OutcomePrinter.NameVersion(run, terminal));
+            AdviseMorePaths(comparison, changeLimits.OfType<ChangeLimit>(), runs, terminal);
             return GetExitCode(comparison.Verdict);
         });
         return command;
@@ -92,7 +94,7 @@ internal static class CompareCommand
 
     /// <summary>States how many paths an undecided comparison needs, with the commands that add them.</summary>
     private static void AdviseMorePaths(
-        CellComparison comparison, IEnumerable<ChangeLimit> limits, RunFolder?[] runs, Terminal terminal)
+        CellComparison comparison, IEnumerable<ChangeLimit> limits, FolderRecord[] runs, Terminal terminal)
     {
         if (comparison.Verdict != Verdict.Undecided
             || limits.Max(limit => PathForecast.Compute(limit, comparison.Measures)) is not { } paths)
@@ -100,9 +102,19 @@ internal static class CompareCommand
             return;
         }
 
-        var notes = runs.OfType<RunFolder>()
-            .Select(run => MorePathsNote.Create(run.Campaign, paths, "the comparison", RunHints.GetShortPath(run)))
-            .ToList();
+        // Only the version that computed a run can add paths to it.
+        TextNote Advise(FolderRecord run)
+        {
+            var plugins = Plugin.FindAll(run.Catalog).Select(plugin => plugin.Id.Name);
+            var places = RunHints.GetPlaces(run);
+            var note = MorePathsNote.Create(plugins, paths, "the comparison", places.FolderPath);
+            var rerun = ShellCommand.Format(
+                ["run", $"{places.FolderPath}/{RunLayout.Campaign}", "--paths", $"{paths}"]);
+            var command = run.IsOfThisVersion ? places.Apply(note.Command ?? "") : rerun;
+            return note.Command is null ? note : note with { Command = command };
+        }
+
+        var notes = Array.ConvertAll(runs, Advise);
         var next = notes[0].Command is null ? "" : " Each command below creates a new run; then compare the new runs.";
         terminal.WriteMessage(notes[0].Text + next);
         foreach (var command in notes.Select(note => note.Command).OfType<string>().Distinct())
@@ -129,46 +141,41 @@ internal static class CompareCommand
             : (name[..colon], name[(colon + 1)..]);
     }
 
-    private static ComparedCell Read(RunFolder folder, string cell)
+    private static async Task<(ComparedCell Cell, KnownSettings Settings)> ReadAsync(FolderRecord run, string cell)
     {
-        if (folder.Manifest.DisputedCells > 0)
+        if (run.Manifest.DisputedCells > 0)
         {
-            var dispute = ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells);
-            throw new CommandException(ExitCode.Failed, $"{folder.Id}: {dispute}");
+            var dispute = ClusterProgress.DescribeDispute(run.Id, run.Manifest.DisputedCells);
+            throw new CommandException(ExitCode.Failed, $"{run.Id}: {dispute}");
         }
 
-        if (StoredDecision.IsLost(folder))
-        {
-            throw new CommandException(ExitCode.Failed, $"{folder.Id} cannot be compared until it is complete");
-        }
-
-        var number = CellName.Find(folder, cell);
-        var state = StoredDecision.GetState(folder);
-        var grid = state.Grid;
-        CommonOptions.Require(number < grid.Count, string.Create(CultureInfo.InvariantCulture,
-            $"{folder.Id} has no configuration {number}; its configurations are 0 to {grid.Count - 1}"));
-        var shortlisted = state.Results.FirstOrDefault(r => r.Cell == number);
-        var result = shortlisted ?? folder.Find(number) ?? throw new CommandException(
-            ExitCode.NotFound, FormattableString.Invariant($"configuration {number} of {folder.Id} has no result yet"));
+        var views = new RunViews(run);
+        var number = await CellName.FindAsync(views, cell);
+        var results = await RecordedResults.OpenAsync(run);
+        var count = results.Columns.Grid.Count;
+        CommonOptions.Require(number < count, string.Create(CultureInfo.InvariantCulture,
+            $"{run.Id} has no configuration {number}; its configurations are 0 to {count - 1}"));
+        var result = await results.FindAsync(number) ?? throw new CommandException(
+            ExitCode.NotFound, FormattableString.Invariant($"configuration {number} of {run.Id} has no result yet"));
         if (result.Error is not null)
         {
             throw new CommandException(
                 ExitCode.Failed,
-                FormattableString.Invariant($"configuration {number} of {folder.Id} failed: {result.Error}"));
+                FormattableString.Invariant($"configuration {number} of {run.Id} failed: {result.Error}"));
         }
 
-        var compared = new ComparedCell(state.Campaign, grid, result);
+        var compared = new ComparedCell(results.Columns, result);
         if (compared.HasShortBaseCase)
         {
             var failedCase = result.StressCases.Count == 0
                 ? "the scenario"
-                : $"stress case '{compared.Campaign.StressCases.All[result.StressCases.Count - 1].Name}'";
+                : $"stress case '{results.Columns.StressCases.ElementAtOrDefault(result.StressCases.Count - 1)?.Name}'";
             Terminal.WriteError(string.Create(CultureInfo.InvariantCulture,
-                $"warning: configuration {number} of {folder.Id} clearly fails {failedCase} and was stopped after "
+                $"warning: configuration {number} of {run.Id} clearly fails {failedCase} and was stopped after "
                 + $"{result.Paths} paths, so every difference is undecided; run the campaign with --exhaustive"));
         }
 
-        return compared;
+        return (compared, await views.GetSettingsAsync());
     }
 
     private static string Title(string run, ComparedCell cell) =>

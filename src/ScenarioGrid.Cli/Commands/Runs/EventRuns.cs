@@ -76,7 +76,7 @@ internal sealed class EventRuns(SearchGrid grid, string root, int blockPaths, Te
     private async Task<EventRun> CollectAsync(RunFolder folder, CancellationToken stop)
     {
         var progress = new ClusterProgress(terminal);
-        var status = await new RemoteRun(_client, folder).FollowWithoutReportAsync(current =>
+        var status = await new RemoteRun(grid.Cluster, folder).FollowWithoutReportAsync(current =>
         {
             progress.ReportProblem(current);
             return Task.CompletedTask;

@@ -45,17 +45,18 @@ internal static class ExportCommand
             var file = parsed.GetValue(to) ?? "-";
             var chosen = parsed.GetValue(format) ?? FindFormat(file) ?? "csv";
             CommonOptions.Require(!parsed.GetValue(isLong) || chosen != "parquet", "--long writes csv, json or jsonl");
-            using var folder = await run.OpenAsync(parsed, new Terminal(noColor: true), stop);
-            var output = OutputFile.Reserve(file, OutputKind.FromFormat(chosen), to.Name, folder.Manifest.ListInputs());
-            var final = await Cancellable.RunAsync(() => new FinalResults(folder), stop);
-            var results = WithCancellation(final.Read(), stop);
-            Action<FinalResults, IEnumerable<CellResult>, string, TextWriter> write =
+            var terminal = new Terminal(noColor: true);
+            var record = await run.ReadAsync(parsed, terminal, stop);
+            var output = OutputFile.Reserve(file, OutputKind.FromFormat(chosen), to.Name, record.Manifest.ListInputs());
+            var final = await RecordedResults.OpenAsync(record);
+            var results = final.ReadAsync(stop).ToBlockingEnumerable(stop);
+            Action<RecordedResults, IEnumerable<CellResult>, string, TextWriter> write =
                 parsed.GetValue(isLong) ? WriteCases : WriteRows;
             if (chosen == "parquet")
             {
                 CommonOptions.Require(file != "-" || Console.IsOutputRedirected,
                     "Parquet is a binary format; specify a file with --out");
-                WriteParquet(final.Table, results, output);
+                WriteParquet(new ResultTable(final.Columns), results, output);
             }
             else if (output.IsStandardOutput)
             {
@@ -71,7 +72,7 @@ internal static class ExportCommand
                 });
             }
 
-            ShowCommand.WarnIfUnreliable(folder, new Terminal(noColor: true));
+            ShowCommand.WarnIfUnreliable(record, terminal);
             return ExitCode.Ok;
         });
         return command;
@@ -79,15 +80,6 @@ internal static class ExportCommand
 
     private static string? FindFormat(string file) =>
         Array.Find(Formats, format => file.EndsWith($".{format}", StringComparison.OrdinalIgnoreCase));
-
-    private static IEnumerable<CellResult> WithCancellation(IEnumerable<CellResult> results, CancellationToken stop)
-    {
-        foreach (var result in results)
-        {
-            stop.ThrowIfCancellationRequested();
-            yield return result;
-        }
-    }
 
     private static void WriteParquet(ResultTable table, IEnumerable<CellResult> results, OutputFile output)
     {
@@ -101,20 +93,23 @@ internal static class ExportCommand
         table.WriteAsync(stdout, results).GetAwaiter().GetResult();
     }
 
-    private static void WriteCases(FinalResults final, IEnumerable<CellResult> results, string format, TextWriter to)
+    private static void WriteCases(
+        RecordedResults final, IEnumerable<CellResult> results, string format, TextWriter to)
     {
-        var cases = new CaseRows(final.Campaign, final.Grid);
+        var cases = new CaseRows(final.Columns);
         using var rows = new RowWriter(to, format, cases.Columns, new Terminal(noColor: true));
-        foreach (var row in results.SelectMany(cases.GetRows))
+        foreach (var result in results)
         {
-            rows.Add(row);
+            var combinedCase = final.FindCombinedCaseAsync(result).GetAwaiter().GetResult();
+            cases.GetRows(result, combinedCase).ForEach(row => rows.Add(row));
         }
     }
 
-    private static void WriteRows(FinalResults final, IEnumerable<CellResult> results, string format, TextWriter to)
+    private static void WriteRows(
+        RecordedResults final, IEnumerable<CellResult> results, string format, TextWriter to)
     {
-        var cells = new CellRows(final.Campaign, final.Grid);
-        var columns = format == "csv" ? cells.GetHeadings() : final.Table.Columns;
+        var cells = new CellRows(final.Columns);
+        var columns = format == "csv" ? cells.GetHeadings() : cells.Table.Columns;
         using var rows = new RowWriter(to, format, columns, new Terminal(noColor: true));
         foreach (var result in results)
         {

@@ -50,8 +50,7 @@ internal static class ListCommand
             {
                 foreach (var id in ids)
                 {
-                    var run = await RunListItem.ReadAsync(
-                        Path.Combine(root, id), parsed.GetCatalog(), DateTime.UtcNow);
+                    var run = RunListItem.Read(Path.Combine(root, id), parsed.GetCatalog(), DateTime.UtcNow);
                     rows.Add(Row(run, DateTime.UtcNow));
                 }
             }
@@ -98,7 +97,8 @@ internal static class ListCommand
 
     private static object?[] Row(RunListItem run, DateTime nowUtc) =>
         [run.Id, run.Campaign, run.State, run.Cells, run.Done, run.Paths,
-            new FormattedValue(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Status.ToCode(), run.Verdict];
+            new FormattedValue(run.StartedUtc, Age(run.StartedUtc, nowUtc)), run.Status.ToCode(),
+            run.VerdictAndVersion];
 
     private static string Age(string started, DateTime nowUtc) =>
         RunListItem.GetAgeSeconds(started, nowUtc) is { } seconds ? Terminal.FormatDuration(seconds) + " ago" : "";

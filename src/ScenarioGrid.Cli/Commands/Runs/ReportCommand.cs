@@ -1,16 +1,14 @@
 using System.CommandLine;
-using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Reporting.Formats;
-using ScenarioGrid.Reporting.Summary;
+using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
-/// <summary>The <c>report</c> command: regenerates the report of a run.</summary>
+/// <summary>The <c>report</c> command: copies a stored report of a run, or writes one that it lacks.</summary>
 internal static class ReportCommand
 {
     public static Command Create()
@@ -32,53 +30,83 @@ internal static class ReportCommand
         {
             Description = "Simulate the stress map if the run has none, and keep it for later reports",
         };
-        var command = new Command("report", "Regenerate the report of a run.\n\n"
+        var command = new Command("report", "Copy the report of a run, or write a missing one.\n\n"
             + "Example: scenariogrid report oracle-window-01 --format md --out -" + ClusterOption.RunHelp);
         run.AddTo(command);
         CommonOptions.AddTo(command, format, to, map);
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(noColor: true);
-            using var folder = await run.OpenAsync(parsed, terminal, stop);
-            RunInput.WarnOfOtherEngine(folder, terminal);
+            var record = await run.ReadAsync(parsed, terminal, stop);
             var writer = ReportFormats.Find(parsed.GetValue(format)!);
-            var ownFile = Path.GetFullPath(Path.Combine(folder.FullPath, writer.FileName));
-            var output = parsed.GetValue(to) is { } file && (file == "" || Path.GetFullPath(file) != ownFile)
+            var ownFile = Path.Combine(record.Folder, writer.FileName);
+            var copy = parsed.GetValue(to) is { } file
+                && (file == "" || Path.GetFullPath(file) != Path.GetFullPath(ownFile))
                 ? OutputFile.Reserve(
-                    file, OutputKind.FromFormat(parsed.GetValue(format)!), to.Name, folder.Manifest.ListInputs())
-                : OutputFile.InOwnFolder(Path.Combine(folder.FullPath, writer.FileName));
-            var outcome = await Cancellable.RunAsync(
-                () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);
-            if (parsed.GetValue(map) && outcome.Map is null)
+                    file, OutputKind.FromFormat(parsed.GetValue(format)!), to.Name, record.Manifest.ListInputs())
+                : null;
+            record = parsed.GetValue(map) ? await AddMapAsync(record, terminal, stop) : record;
+            var view = await Cancellable.RunAsync(() => new RunViews(record).GetAsync(writer, stop), stop);
+            if (copy is null)
             {
-                outcome = await AddMapAsync(folder, outcome, terminal, stop);
+                KeepInFolder(record, view, ownFile);
+            }
+            else
+            {
+                copy.WriteAndPrintPath(view.File.Write);
             }
 
-            output.WriteAndPrintPath(stream => writer.Write(new ReportData(outcome), stream));
-            ShowCommand.WarnIfUnfinished(folder, terminal);
+            OutcomePrinter.NameVersion(record, terminal);
+            ShowCommand.WarnIfUnfinished(record, terminal);
             return ExitCode.Ok;
         });
         return command;
     }
 
-    private static async Task<RunOutcome> AddMapAsync(
-        RunFolder folder, RunOutcome outcome, Terminal terminal, CancellationToken stop)
+    /// <summary>Prints the path of the run's own file, after writing it if the run has no intact one.</summary>
+    private static void KeepInFolder(FolderRecord record, RunView view, string path)
     {
-        CommonOptions.Require(EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog),
-            $"{folder.Id} was computed by another engine version, so a map would not match it; run the campaign again");
+        CommonOptions.Require(view.Origin != ViewOrigin.Plain || !record.Manifest.IsFinished || !File.Exists(path),
+            $"only a plain summary could replace {path}; write it to another file with --out");
+        if (view.Origin == ViewOrigin.Stored)
+        {
+            Terminal.WriteLine(path);
+        }
+        else if (view.Origin == ViewOrigin.Derived && record.Manifest is { IsFinished: true, Files: not null })
+        {
+            record.Amend(view.File);
+            Terminal.WriteLine(path);
+        }
+        else
+        {
+            OutputFile.InOwnFolder(path).WriteAndPrintPath(view.File.Write);
+        }
+    }
+
+    /// <summary>Adds the stress map unless the run has one, and returns the record with it.</summary>
+    private static async Task<FolderRecord> AddMapAsync(FolderRecord record, Terminal terminal, CancellationToken stop)
+    {
+        using var folder = await record.OpenAsync();
+        var outcome = await Cancellable.RunAsync(
+            () => terminal.ShowWhile("analysing the run", () => StoredRun.Analyse(folder)), stop);
+        if (outcome.Map is not null)
+        {
+            return record;
+        }
+
         terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Analyse, "simulating the stress map"));
         var options = new ParallelOptions
         {
             MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = stop,
         };
-        var mapped = await RunPipeline.AddMapAsync(folder, outcome, options);
+        var hasMap = await RunPipeline.AddMapAsync(folder, outcome, options, terminal.WriteMessage);
         terminal.HideProgress();
-        if (mapped.Map is null)
+        if (!hasMap)
         {
             terminal.WriteMessage($"{folder.Id} has no stress map; a map needs a complete and tested run, "
                 + "with a simulated limit that a stress affects within the horizon");
         }
 
-        return mapped;
+        return FolderRecord.Open(record.Folder, record.Catalog, record.Warn);
     }
 }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Runs;
 
@@ -35,15 +34,6 @@ internal static class ResumeCommand
             var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers));
             using var folder = await CommonOptions.OpenAsync(
                 parsed.GetValue(runs)!, parsed.GetValue(run)!, parsed.GetCatalog(), repair: true);
-            var engine = EngineVersion.Compute(folder.Campaign.Catalog);
-            if (!EngineVersion.Matches(folder.Manifest.Engine, folder.Campaign.Catalog))
-            {
-                throw new CommandException(ExitCode.Usage,
-                    $"{folder.Id} was started by version {folder.Manifest.Engine}, this is {engine}: "
-                    + "mixing would break reproducibility; start a new run, or resume with the same build and exactly "
-                    + "the same plug-ins");
-            }
-
             var terminal = new Terminal(parsed.GetValue(noColor));
             if (parsed.GetValue(paths) is { } pathCount)
             {

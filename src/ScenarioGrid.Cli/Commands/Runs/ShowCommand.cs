@@ -29,72 +29,58 @@ internal static class ShowCommand
             var format = parsed.GetValue(output)!;
             CommonOptions.Require(
                 !parsed.GetValue(details) || format == "table", $"--details cannot be used with --output {format}");
-            using var folder = await run.OpenAsync(parsed, terminal, stop);
-            RunInput.WarnOfOtherEngine(folder, terminal);
-            if (parsed.GetValue(details))
-            {
-                var outcome = await Cancellable.RunAsync(() => StoredRun.Analyse(folder), stop);
-                OutcomePrinter.PrintDetails(outcome, RunHints.GetShortPath(folder), terminal);
-            }
-            else
-            {
-                await new TerminalScreen(terminal, format).ShowStoredAsync(folder, stop);
-            }
-
-            WarnIfUnfinished(folder, terminal);
+            var record = await run.ReadAsync(parsed, terminal, stop);
+            await (parsed.GetValue(details)
+                ? OutcomePrinter.PrintScreenAsync(record, hasDetails: true, terminal, stop)
+                : OutcomePrinter.PrintAsync(record, format, terminal, stop));
+            WarnIfUnfinished(record, terminal);
             return ExitCode.Ok;
         });
         return command;
     }
 
     /// <summary>Notes that a run is disputed or incomplete, for commands whose output has no status.</summary>
-    public static void WarnIfUnreliable(RunFolder folder, Terminal terminal)
+    public static void WarnIfUnreliable(FolderRecord run, Terminal terminal)
     {
-        WarnIfUnfinished(folder, terminal);
-        var hasAllCells = folder.Count == folder.Grid.Count;
-        if (hasAllCells && folder.Manifest is { State: "completed", Status: RunStatus.Incomplete })
+        WarnIfUnfinished(run, terminal);
+        if (run.Manifest is { IsFinished: true, Status: RunStatus.Incomplete })
         {
-            terminal.WriteMessage($"{folder.Id} is incomplete; see the reason with: scenariogrid show {folder.Id}");
+            terminal.WriteMessage($"{run.Id} is incomplete; see the reason with: scenariogrid show {run.Id}");
         }
     }
 
     /// <summary>
     /// Warns about missing or disputed cells, so that partial results are not mistaken for final ones.
     /// </summary>
-    public static void WarnIfUnfinished(RunFolder folder, Terminal terminal)
+    public static void WarnIfUnfinished(FolderRecord run, Terminal terminal)
     {
-        if (folder.Manifest.DisputedCells > 0)
+        if (run.Manifest.DisputedCells > 0)
         {
-            var dispute = ClusterProgress.DescribeDispute(folder.Id, folder.Manifest.DisputedCells);
-            terminal.WriteMessage($"{folder.Id}: {dispute}");
+            terminal.WriteMessage($"{run.Id}: {ClusterProgress.DescribeDispute(run.Id, run.Manifest.DisputedCells)}");
         }
 
-        if (folder.Count < folder.Grid.Count)
+        if (!run.Manifest.IsFinished)
         {
-            terminal.WriteMessage(DescribeMissingCells(folder));
-        }
-        else if (folder.Manifest.State != "completed")
-        {
-            var command = RunHints.FormatResumeCommand(folder);
-            terminal.WriteMessage($"{folder.Id} has every configuration but no report; write it with: {command}");
+            terminal.WriteMessage(DescribeProgress(run, run.Count));
         }
     }
 
-    private static string DescribeMissingCells(RunFolder folder)
+    private static string DescribeProgress(FolderRecord run, long done)
     {
-        var id = folder.Id;
-        var count = FormattableString.Invariant($"{folder.Count} of {folder.Grid.Count} configurations");
-        if (!folder.HasLock && RunFolder.IsLocked(folder.FullPath))
+        var id = run.Id;
+        var count = FormattableString.Invariant($"{done} of {run.Manifest.Cells} configurations");
+        var file = $"{RunLayout.GetShortPath(run.Folder)}/{RunLayout.Campaign}";
+        return run.Manifest switch
         {
-            return $"{id} is running: {count} so far";
-        }
-
-        return folder.Manifest switch
-        {
+            _ when done == run.Manifest.Cells && run.IsOfThisVersion =>
+                $"{id} has every configuration but no report; write it with: {RunHints.FormatResumeCommand(run)}",
+            _ when RunFolder.IsLocked(run.Folder) => $"{id} is running: {count} so far",
             { State: "cancelled" } => $"{id} was cancelled with {count}",
             { Cluster: { } cluster } =>
                 $"{id} is not finished: {count} fetched; fetch more with: scenariogrid show {id} --cluster {cluster}",
-            _ => $"{id} is not finished: {count}; continue with: {RunHints.FormatResumeCommand(folder)}",
+            _ when !RunCompatibility.HasSameCode(run.Manifest.Engine, run.Catalog) =>
+                $"{id} is not finished: {count}; run it again with: {ShellCommand.Format(["run", file])}",
+            _ => $"{id} is not finished: {count}; continue with: {RunHints.FormatResumeCommand(run)}",
         };
     }
 }

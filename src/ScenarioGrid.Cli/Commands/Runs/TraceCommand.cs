@@ -10,7 +10,9 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Reporting.Tracing;
 using ScenarioGrid.Runs;
 
@@ -102,8 +104,7 @@ public static class TraceCommand
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
-        RunInput.WarnOfOtherEngine(folder, terminal);
-        var cell = CellName.Find(folder, name);
+        var cell = await CellName.FindAsync(new RunViews(folder.ToRecord()), name);
         var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
         return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadBaseCase(folder, cell));
     }
@@ -121,7 +122,7 @@ public static class TraceCommand
     private static int PrintTimeline(
         ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
     {
-        var settings = OutcomePrinter.FormatSettings(plan.Cells, plan.Cells.Settings(cell));
+        var settings = CellDetails.FormatSettings(plan.Cells, plan.Cells.Settings(cell));
         terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"configuration {cell}"))
             + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Reason}"));
         var timeline = new PathTimeline(PathRecording.Record(plan, cell, traced.Path, stop));

@@ -3,7 +3,6 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Runs;
@@ -38,7 +37,6 @@ internal static class VerifyCommand
         {
             var terminal = new Terminal(noColor: true);
             using var folder = await run.OpenAsync(parsed, terminal, stop);
-            CheckEngine(folder, terminal);
             var requestedCell = parsed.GetValue(cell);
             var count = GetSampleSize(parsed.GetValue(cells), folder.Count);
             var sample = requestedCell is null
@@ -61,6 +59,12 @@ internal static class VerifyCommand
             terminal.HideProgress();
             Print(folder, sample.Count, different, isDecisionEqual, parsed.GetValue(output)!);
             var lacksDecision = parsed.GetValue(cells) == "all" && StoredDecision.IsLost(folder);
+            if (lacksDecision)
+            {
+                terminal.WriteMessage($"the evidence for the verdict of {folder.Id} is missing or damaged; compute it "
+                    + $"with: {RunHints.FormatResumeCommand(folder)}");
+            }
+
             return different.Count > 0 || isDecisionEqual == false || lacksDecision ? ExitCode.Failed : ExitCode.Ok;
         });
         return command;
@@ -84,19 +88,6 @@ internal static class VerifyCommand
         var computed = folder.Digest.Decision.GatherEvidence(
             runner, cell => folder.Find(cell)!, forReport: stored.Reruns is not null, stop);
         return DecisionFormat.Write(computed, hash).AsSpan().SequenceEqual(DecisionFormat.Write(stored, hash));
-    }
-
-    /// <summary>Rejects a run of another version. Another build of the same version only causes a warning.</summary>
-    private static void CheckEngine(RunFolder folder, Terminal terminal)
-    {
-        var runVersion = folder.Manifest.Engine;
-        var currentVersion = EngineVersion.Compute(folder.Campaign.Catalog);
-        var text = $"{folder.Id} was computed by version {runVersion}, this is {currentVersion}; results may differ";
-        CommonOptions.Require(runVersion.Split('+')[0] == currentVersion.Split('+')[0], text);
-        if (!EngineVersion.Matches(runVersion, folder.Campaign.Catalog))
-        {
-            terminal.WriteMessage(text);
-        }
     }
 
     private static int GetSampleSize(string? text, long resultCount)

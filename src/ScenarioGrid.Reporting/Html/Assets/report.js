@@ -617,6 +617,21 @@
     addEventListener('afterprint', () => setPrinting(false), { once: true });
   }
 
+  // The page of a running campaign replaces its report, and cannot look into the frame. It keeps the reader's position.
+  function sharePosition() {
+    const listFolds = () => [...document.querySelectorAll('.fold')];
+    const send = () => parent.postMessage(
+      { scrollY, unfolded: listFolds().filter(fold => fold.open).map(fold => fold.parentElement.id) }, '*');
+    addEventListener('scroll', send);
+    addEventListener('toggle', send, true);
+    addEventListener('message', ({ source, data }) => {
+      if (source !== parent) return;
+      for (const fold of listFolds()) fold.open = data.unfolded.includes(fold.parentElement.id);
+      scrollTo(0, data.scrollY);
+    });
+  }
+
+  if (parent !== window) sharePosition();
   customElements.define('chart-figure', ChartFigure);
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redrawAll);
   addEventListener('beforeprint', preparePrint);

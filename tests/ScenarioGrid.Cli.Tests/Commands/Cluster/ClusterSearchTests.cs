@@ -146,7 +146,7 @@ public sealed class ClusterSearchTests : IAsyncLifetime, IDisposable
     {
         _afterRound = (campaign, round) =>
             campaign.Status = campaign.Status with { Engine = round == 1
-                ? ClusterVersion.Compute(BuiltInComponents.Catalog) : OtherEngine };
+                ? RunVersion.Compute(BuiltInComponents.Catalog) : OtherEngine };
 
         var stopped = (await BreakAsync()).Expect(ExitCode.Failed);
 

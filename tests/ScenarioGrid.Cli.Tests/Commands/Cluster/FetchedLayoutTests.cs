@@ -1,6 +1,8 @@
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Cli.Tests.Pages;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
@@ -40,67 +42,52 @@ public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposab
     public void Dispose() => _runs.Dispose();
 
     [Theory]
-    [InlineData("show", Id)]
-    [InlineData("report", Id)]
-    [InlineData("trace", Id, "--cell", "0")]
-    public async Task A_command_fetches_nothing_if_the_layout_differs(params string[] args)
+    [InlineData(OtherLayout)]
+    [InlineData(null)]
+    public async Task Results_that_cannot_be_named_are_not_fetched_and_the_status_is_still_shown(string? layout)
     {
-        Status = Status with { Layout = OtherLayout };
+        Status = Status with { Engine = OtherEngine, Layout = layout, AuditedReason = StatusReason.Breach };
 
-        AssertRejected(await RunAsync(args));
+        var shown = (await RunAsync("show", Id)).Expect(ExitCode.Ok);
+        var exported = (await RunAsync("export", Id)).Expect(ExitCode.NotFound);
 
+        Assert.EndsWith("✗ Fail", shown.OutLines[0], StringComparison.Ordinal);
+        Assert.Contains("LAYOUT_CHANGED", shown.Out, StringComparison.Ordinal);
+        Assert.StartsWith("LAYOUT_CHANGED", Assert.Single(exported.ErrorLines));
         Assert.DoesNotContain(nameof(ICampaignService.GetResultsAsync), _cluster.Service.Calls);
-        Assert.False(Directory.Exists(_runs[Id]));
     }
 
     [Fact]
     public async Task Submit_does_not_collect_results_with_another_layout()
     {
         Status = Status with { Layout = OtherLayout };
-
         var ended = await RunAsync("submit", SmallRun.File, "--id", Id);
-
         Assert.StartsWith("LAYOUT_CHANGED", ended.Expect(ExitCode.NotFound).ErrorLines[^1]);
     }
 
     [Fact]
-    public async Task A_copy_that_was_fetched_earlier_is_checked_too()
+    public async Task Another_version_with_the_same_layout_has_its_stored_status_and_all_its_figures()
     {
-        (await RunAsync("show", Id)).Expect(ExitCode.Ok);
-        Status = Status with { Layout = OtherLayout };
+        Status = Status with { Engine = OtherEngine, AuditedReason = StatusReason.Breach };
 
-        AssertRejected(await RunAsync("show", Id));
+        Assert.EndsWith(
+            "✗ Fail", (await RunAsync("show", Id)).Expect(ExitCode.Ok).OutLines[0], StringComparison.Ordinal);
+        Assert.Equal((await ConsoleRun.RunAsync("export", run.Run)).Out, (await RunAsync("export", Id)).Out);
+        Assert.StartsWith("OTHER_VERSION", (await RunAsync("trace", Id, "--cell", "0")).Expect(ExitCode.Usage).Error);
     }
 
     [Fact]
-    public async Task Another_version_with_the_same_layout_is_readable()
+    public async Task The_pages_show_the_status_of_results_that_cannot_be_named()
     {
-        Status = Status with { Engine = OtherEngine };
+        Status = Status with { Engine = OtherEngine, Layout = OtherLayout, AuditedReason = StatusReason.Breach };
+        await using var site = await PageSite.StartAsync(
+            new ClusterRuns(_cluster.Service, BuiltInComponents.Catalog, _cluster.Address, TimeProvider.System));
 
-        (await RunAsync("show", Id)).Expect(ExitCode.Ok);
+        var report = await site.Client.GetStringAsync($"runs/{Id}/report");
+
+        Assert.Contains("Fail", report, StringComparison.Ordinal);
+        Assert.Contains("LAYOUT_CHANGED", report, StringComparison.Ordinal);
     }
-
-    [Fact]
-    public async Task A_campaign_without_a_layout_is_rejected()
-    {
-        Status = Status with { Layout = null };
-
-        AssertRejected(await RunAsync("show", Id));
-    }
-
-    [Fact]
-    public async Task The_pages_reject_another_layout()
-    {
-        Status = Status with { Layout = OtherLayout };
-        var runs = new ClusterRuns(_cluster.Service, BuiltInComponents.Catalog, _cluster.Address, TimeProvider.System);
-
-        var error = await Assert.ThrowsAsync<RunFolderException>(() => runs.OpenAsync(Id, Caller.Local, default));
-
-        Assert.StartsWith("LAYOUT_CHANGED", error.Message);
-    }
-
-    private static void AssertRejected(CliResult ended) =>
-        Assert.StartsWith("LAYOUT_CHANGED", Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines));
 
     private Task<CliResult> RunAsync(params string[] args) =>
         ConsoleRun.RunAsync([.. args, "--cluster", _cluster.Address, "--runs", _runs.Path]);

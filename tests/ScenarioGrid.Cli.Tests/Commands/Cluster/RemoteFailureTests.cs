@@ -145,6 +145,7 @@ public class RemoteFailureTests(SmallRun run)
         cluster.Service.Campaigns["small-01"] = FakeCampaign.Completed(small.Submission, small.Results);
         using var folder = new TempFolder();
         string[] show = ["show", "small-01", "--runs", folder.Path];
+        string[] export = ["export", "small-01", "--runs", folder.Path];
         var before = (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out;
         var part = Path.Combine(folder["small-01"], "cells", "part-0.parquet");
         var bytes = await File.ReadAllBytesAsync(part);
@@ -152,8 +153,9 @@ public class RemoteFailureTests(SmallRun run)
         await File.WriteAllBytesAsync(part, bytes);
         Assert.EndsWith($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}",
             Assert.Single(
-                (await ConsoleRun.RunAsync(show)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
+                (await ConsoleRun.RunAsync(export)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
         Assert.Equal(before, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out);
+        (await ConsoleRun.RunAsync(export)).Expect(ExitCode.Ok);
     }
 
     private static Task<CliResult> RunOnAsync(FakeCluster cluster, params string[] args) =>

@@ -124,7 +124,7 @@ public sealed class PriceTableTests : IDisposable
         await site.Client.GetStringAsync($"/runs/{id}/report");
         await site.Client.GetStringAsync($"/runs/{id}/replay");
 
-        using var folder = await source.OpenAsync(id, Caller.Local, default);
+        using var folder = await (await source.OpenAsync(id, Caller.Local, default)).OpenAsync();
         Assert.Contains(Table.ReferencePrefix, folder.Campaign.Text, StringComparison.Ordinal);
         using var check = await site.Client.PostAsync("/what-if/check", new StringContent(folder.Campaign.Text));
         Assert.Contains("\"problems\":[]", await check.Content.ReadAsStringAsync(), StringComparison.Ordinal);

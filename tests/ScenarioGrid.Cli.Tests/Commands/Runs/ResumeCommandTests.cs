@@ -63,7 +63,8 @@ public class ResumeCommandTests(SmallRun run)
         }
 
         var line = Assert.Single(
-            (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines);
+            (await ConsoleRun.RunAsync("verify", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines,
+            text => !text.StartsWith("warning", StringComparison.Ordinal));
         Assert.Contains(path, line, StringComparison.Ordinal);
         Assert.Contains(message, line, StringComparison.Ordinal);
     }
@@ -73,7 +74,7 @@ public class ResumeCommandTests(SmallRun run)
     {
         using var copy = Copy();
         await File.AppendAllTextAsync(Path.Combine(copy["done"], "campaign.yaml"), new string(' ', 4 << 20));
-        var ended = (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
+        var ended = (await ConsoleRun.RunAsync("verify", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound);
         Assert.Contains("is larger than", Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
@@ -104,9 +105,9 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("show")]
-    [InlineData("report", "--out", "-")]
-    [InlineData("export")]
+    [InlineData("show", "-o", "jsonl")]
+    [InlineData("compare", "done:1")]
+    [InlineData("export", "--format", "jsonl")]
     [InlineData("verify")]
     [InlineData("trace", "--cell", "0")]
     public async Task A_result_with_one_bit_flipped_is_never_shown(string command, params string[] rest)
@@ -156,7 +157,7 @@ public class ResumeCommandTests(SmallRun run)
         await File.WriteAllTextAsync(manifest, (await File.ReadAllTextAsync(manifest))
             .Replace(hash, new string('0', hash.Length), StringComparison.Ordinal));
         Assert.Contains("its results have the hash", Assert.Single(
-            (await ConsoleRun.RunAsync("show", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
+            (await ConsoleRun.RunAsync("export", "done", "--runs", copy.Path)).Expect(ExitCode.NotFound).ErrorLines),
             StringComparison.Ordinal);
         Assert.Contains("12 configurations in", (await ConsoleRun.RunAsync("resume", "done", "--runs", copy.Path))
             .Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
@@ -172,8 +173,8 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("\"schema\": 2", "\"schema\": 3", ExitCode.NotFound, "schema 3 is newer than this version reads (2)")]
-    [InlineData("\"engine\": \"", "\"engine\": \"9.", ExitCode.Usage, "mixing would break reproducibility")]
+    [InlineData("\"schema\": 3", "\"schema\": 4", ExitCode.NotFound, "schema 4 is newer than this version reads (3)")]
+    [InlineData("\"engine\": \"", "\"engine\": \"9.", ExitCode.Usage, "OTHER_VERSION")]
     public async Task A_run_of_a_newer_version_is_rejected(string from, string to, int exit, string message)
     {
         using var copy = Copy();

@@ -9,8 +9,9 @@ public class RunCommandTests(SmallRun run)
     [Fact]
     public void A_run_leaves_results_checks_and_every_report() => Assert.Equal(
         [
-            "campaign.yaml", "cells.csv", "checks.json", "decision.bin", "manifest.json",
-            "report.html", "report.json", "summary.md",
+            "campaign.yaml", "cells.csv", "checks.json", "columns.json", "decision.bin", "details.json",
+            "manifest.json", "report.html", "report.json", "screen.json", "settings.json", "summary.md",
+            "verdicts.json",
         ],
         Directory.GetFiles(run.Run).Select(f => Path.GetFileName(f)).Order(StringComparer.Ordinal));
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Parquet;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -39,7 +40,7 @@ public sealed class WideRunTests : IDisposable
         using var run = await RunFolder.OpenAsync(_folder["wide"], BuiltInComponents.Catalog);
         await using var part = await ParquetReader.CreateAsync(Path.Combine(run.FullPath, "cells", "part-0.parquet"));
 
-        Assert.True(new ResultTable(run.Campaign, run.Grid).IsWide);
+        Assert.True(new ResultTable(RunColumns.From(run.Campaign)).IsWide);
         Assert.Equal(["cell", "twap0_window", "paths", "error", "result"], part.Schema.Fields.Select(f => f.Name));
         Assert.Equal(CellResult.Hash(_results), run.ResultHash);
     }

@@ -2,6 +2,7 @@ using System.Reflection;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Models;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Hosting.Tests.Client.Contracts;
 
@@ -19,7 +20,7 @@ public sealed class ClusterVersionTests
         var extraHash = EngineVersion.Hash(ExtraAssemblies.Select(Assembly.Load));
 
         Assert.EndsWith($"+{EngineVersion.Hash(EngineAssemblies.Select(Assembly.Load))}", engine);
-        Assert.Equal($"{engine}.{extraHash}", ClusterVersion.Compute(BuiltInComponents.Catalog));
+        Assert.Equal($"{engine}.{extraHash}", RunVersion.Compute(BuiltInComponents.Catalog));
     }
 
     /// <summary>A module id also depends on the assemblies that the module was compiled against.</summary>
@@ -27,22 +28,24 @@ public sealed class ClusterVersionTests
     public void Neither_version_depends_on_reporting_or_web_code()
     {
         var engine = EngineVersion.GetAssemblies(BuiltInComponents.Catalog);
-        var cluster = ClusterVersion.GetAssemblies(BuiltInComponents.Catalog);
+        var cluster = RunVersion.GetAssemblies(BuiltInComponents.Catalog);
 
         Assert.Equal(EngineAssemblies, GetNamesWithReferences(engine));
         Assert.Equal(EngineAssemblies.Concat(ExtraAssemblies).Order(), GetNamesWithReferences(cluster));
     }
 
     [Fact]
-    public void A_run_from_a_cluster_matches_the_local_engine_regardless_of_the_analysis_code()
+    public void Only_the_same_engine_and_analysis_may_compute_for_a_run_whatever_other_plug_ins_it_had()
     {
         var catalog = BuiltInComponents.Catalog;
         var engine = EngineVersion.Compute(catalog);
+        var version = RunVersion.Compute(catalog);
 
-        Assert.True(EngineVersion.Matches(ClusterVersion.Compute(catalog), catalog));
-        Assert.True(EngineVersion.Matches($"{engine}.00000000", catalog));
-        Assert.False(EngineVersion.Matches($"{engine}0", catalog));
-        Assert.False(EngineVersion.Matches("0.0.1+00000000.00000000", catalog));
+        Assert.True(RunCompatibility.HasSameCode(version, catalog));
+        Assert.True(RunCompatibility.HasSameCode(version.Insert(engine.Length, ",Acme.Vaults@9f86d081884c"), catalog));
+        Assert.False(RunCompatibility.HasSameCode($"{engine}.00000000", catalog));
+        Assert.False(RunCompatibility.HasSameCode(engine, catalog));
+        Assert.False(RunCompatibility.HasSameCode("0.0.1+00000000.00000000", catalog));
     }
 
     [Theory]

@@ -86,6 +86,8 @@ public sealed class FakeCampaignService : ICampaignService
         return new([[1, 2, 3], [], [(byte)shard]], from + 3, true);
     }
 
+    public Task<byte[]> GetRecordAsync(string campaign, Caller caller) => GetDecisionAsync(campaign, caller);
+
     public Task<byte[]> GetMapAsync(string campaign, Caller caller) => GetDecisionAsync(campaign, caller);
 
     public async Task<byte[]> GetDecisionAsync(string campaign, Caller caller)

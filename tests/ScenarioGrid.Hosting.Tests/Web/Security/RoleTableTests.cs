@@ -29,6 +29,7 @@ public sealed class RoleTableTests
         ("/api/v1/campaigns/mine/results", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/decision", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/map", "GET", Role.Viewer, 200),
+        ("/api/v1/campaigns/mine/record", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/log", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/events", "GET", Role.Viewer, 200),
         ("/api/v1/campaigns/mine/cancel", "POST", Role.Submitter, 200),
@@ -162,6 +163,7 @@ public sealed class RoleTableTests
     [InlineData("GET", "/results")]
     [InlineData("GET", "/decision")]
     [InlineData("GET", "/map")]
+    [InlineData("GET", "/record")]
     [InlineData("GET", "/log")]
     [InlineData("GET", "/events")]
     [InlineData("POST", "/cancel")]

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
@@ -119,8 +120,9 @@ public sealed class RacingTests
     public void A_comparison_with_a_stopped_cell_is_undecided()
     {
         var state = Sweep(Create(Uncertain));
-        var limit = ChangeLimit.Parse("book.loss.mean > +100 USD", state.Campaign, new DiagnosticBag())!;
-        ComparedCell GetCell(int cell) => new(state.Campaign, state.Grid, state.Results[cell]);
+        var columns = RunColumns.From(state.Campaign);
+        var limit = ChangeLimit.Parse("book.loss.mean > +100 USD", columns, new DiagnosticBag())!;
+        ComparedCell GetCell(int cell) => new(columns, state.Results[cell]);
         Verdict Compare(int from, int to) =>
             ChangeAssessment.Compute(GetCell(from), GetCell(to), [limit], haveSameSettings: false).Verdict;
 
