@@ -13,7 +13,7 @@ from typing import Any
 import pandas as pd
 
 from ._server import Server
-from ._tool import Progress, ProgressCallback, call, find_command, print_progress
+from ._tool import Progress, ProgressCallback, ScenarioGridError, call, find_command, print_progress
 
 Value = str | float | bool
 """The value of a setting: text as in a campaign file, such as "5M USD", or a number without a unit."""
@@ -51,6 +51,15 @@ class Run:
         return cls(folder.absolute(), report)
 
     @property
+    def _whole(self) -> dict[str, Any]:
+        """The report, unless the run has only a plain summary."""
+        if self.report["schemaVersion"] == 0:
+            raise ScenarioGridError(
+                f"{self.folder} has no intact report, only its status; get its figures with 'scenariogrid export'"
+            )
+        return self.report
+
+    @property
     def status(self) -> str:
         """The verdict of the run. Only "pass" means that the limits hold."""
         return str(self.report["status"])
@@ -58,7 +67,7 @@ class Run:
     @property
     def missing_limits(self) -> list[str]:
         """The limits that a pass needs, with amounts that the reported configuration meets."""
-        return [finding["missingLimit"] for finding in self.report["findings"] if finding["missingLimit"]]
+        return [finding["missingLimit"] for finding in self._whole["findings"] if finding["missingLimit"]]
 
     @property
     def reason(self) -> str:
@@ -73,7 +82,7 @@ class Run:
     @property
     def limits(self) -> pd.DataFrame:
         """One row per limit, tightest first, with its worst case in the reported configuration."""
-        cells = {cell["cell"]: cell for cell in self.report["cells"]}
+        cells = {cell["cell"]: cell for cell in self._whole["cells"]}
         rows = []
         for index in self.report["tightestFirst"]:
             reading = cells[self.report["reported"]["cell"]]["limits"][index]
@@ -85,7 +94,7 @@ class Run:
     def findings(self) -> pd.DataFrame:
         """One row per finding. Select them by ``code`` or ``topic``, because their wording can change."""
         columns = ["topic", "code", "severity", "subject", "cell", "figures", "text", "detail", "advice"]
-        return pd.DataFrame(self.report["findings"], columns=columns)
+        return pd.DataFrame(self._whole["findings"], columns=columns)
 
     @property
     def configurations(self) -> pd.DataFrame:
@@ -93,7 +102,7 @@ class Run:
 
         A large sweep has only its shortlist here. ``report["counts"]["omitted"]`` is the number of the others.
         """
-        names = [metric["name"] for metric in self.report["objectives"] + self.report["limits"]]
+        names = [metric["name"] for metric in self._whole["objectives"] + self.report["limits"]]
         rows = [
             {
                 "cell": cell["cell"],

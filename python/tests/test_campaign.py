@@ -50,6 +50,20 @@ def test_a_what_if_equals_the_run_and_a_failing_verdict_is_a_result(campaign, tm
     assert run.configurations["price"][0] == campaign.what_if([{}], measures=["feed.price.mean"])["value"][0]
 
 
+def test_a_run_without_a_report_has_its_status_and_names_what_is_missing(campaign, tmp_path):
+    folder = campaign.run(runs=tmp_path).folder
+    manifest = folder / "manifest.json"
+    manifest.write_text(manifest.read_text().replace('"engine": "', '"engine": "9'))
+    (folder / "report.json").unlink()
+
+    run = sg.Run.open(folder)
+
+    assert run.status == "fail"
+    for table in ["limits", "findings", "configurations", "missing_limits"]:
+        with pytest.raises(sg.ScenarioGridError, match="no intact report"):
+            getattr(run, table)
+
+
 def test_a_proposal_is_judged_and_progress_is_reported(tmp_path):
     updates = []
 

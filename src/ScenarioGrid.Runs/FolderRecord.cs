@@ -19,6 +19,9 @@ public sealed class FolderRecord : RunRecord
     /// <summary>The path of the folder.</summary>
     public string Folder { get; }
 
+    /// <summary>The name by which commands find the run: that of its folder, unless a cluster has the run.</summary>
+    public override string Id => Manifest.Cluster is null ? new DirectoryInfo(Folder).Name : Manifest.Run;
+
     /// <inheritdoc/>
     public override long Count => Manifest.IsFinished ? Manifest.Cells : Shards.CountResults();
 
@@ -109,6 +112,9 @@ public sealed class FolderRecord : RunRecord
         Task.FromResult(ChecksummedFile.Read(Locate(RunLayout.Evidence), Manifest.InputHash) ?? []);
 
     /// <inheritdoc/>
+    protected internal override string DescribeRepair() => RunCompatibility.DescribeRepair(Manifest, Catalog, Folder);
+
+    /// <inheritdoc/>
     protected internal override string Locate(string file) => Path.Combine(Folder, file);
 
     /// <inheritdoc/>
@@ -117,6 +123,14 @@ public sealed class FolderRecord : RunRecord
     /// <inheritdoc/>
     protected override async Task<RunColumns?> NameByHeadingsAsync() =>
         await HeadingColumns.NameAsync(this, [.. Shards.FindParts().Order().Select(Shards.GetPartPath)]);
+
+    /// <summary>Returns false if a report without a checksum was cut off. Other changes cannot be noticed.</summary>
+    private static bool IsWhole(string file, ReadOnlySpan<byte> content) => file switch
+    {
+        RunLayout.Report => content.TrimEnd("\r\n"u8).EndsWith("\n}"u8),
+        RunLayout.Page => content.TrimEnd("\r\n"u8).EndsWith("</html>"u8),
+        _ => true,
+    };
 
     private byte[]? Read(string file) => File.Exists(Locate(file)) ? BoundedFile.ReadToLength(Locate(file)) : null;
 
@@ -134,7 +148,8 @@ public sealed class FolderRecord : RunRecord
             ReportDamage(file, "is missing");
         }
 
-        if (content is null || listed is null || IsCurrent(file, RecordFile.ComputeChecksum(content)))
+        if (content is null
+            || (listed is null ? IsWhole(file, content) : IsCurrent(file, RecordFile.ComputeChecksum(content))))
         {
             return content;
         }

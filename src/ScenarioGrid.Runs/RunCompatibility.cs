@@ -78,11 +78,12 @@ public static class RunCompatibility
     }
 
     /// <summary>Returns the advice that follows the name of a damaged file of a run.</summary>
-    internal static string DescribeRepair(RunManifest manifest, ComponentCatalog catalog) => manifest switch
+    internal static string DescribeRepair(RunManifest manifest, ComponentCatalog kinds, string path) => manifest switch
     {
         { Cluster: { } cluster } =>
             $"delete it and fetch it again with: scenariogrid show {manifest.Run} --cluster {cluster}",
-        _ when CanCompute(manifest, catalog) => $"compute it again with: scenariogrid resume {manifest.Run}",
+        _ when CanCompute(manifest, kinds) =>
+            $"compute it again with: {ShellCommand.Format(["resume", RunLayout.GetShortPath(path)])}",
         _ => "restore it from a copy of the run",
     };
 

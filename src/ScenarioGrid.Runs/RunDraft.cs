@@ -77,7 +77,7 @@ internal sealed class RunDraft(RunManifest manifest, RunInputs inputs, RecordFil
                 if (id is not null)
                 {
                     throw new RunFolderException(
-                        $"{path} exists; resume it with 'scenariogrid resume {id}' or choose another name with --id");
+                        $"{path} exists; choose another name with --id, or see its state with: scenariogrid show {id}");
                 }
             }
         }

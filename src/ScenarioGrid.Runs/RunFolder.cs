@@ -84,7 +84,7 @@ public sealed class RunFolder : IDisposable
         _digest is null && Manifest.Cluster is not null ? _hash ??= CellResult.Hash(Read()) : Digest.Hash;
 
     /// <summary>The advice that follows the name of a damaged file.</summary>
-    internal string Repair => RunCompatibility.DescribeRepair(Manifest, _catalog);
+    internal string Repair => RunCompatibility.DescribeRepair(Manifest, _catalog, _path ?? Id);
 
     private ResultStore Store => _files ?? throw new InvalidOperationException($"{Id} has only its shortlist");
 
@@ -253,6 +253,11 @@ public sealed class RunFolder : IDisposable
         Store.Recover();
         RunAttempt[] attempts = [.. Manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
         Save(Manifest.WithoutReports() with { State = "running", Reason = null, Attempts = attempts });
+        if (CanCompute)
+        {
+            // The stored names may be damaged or missing too.
+            SaveFiles([RecordFile.From(RunColumns.From(Campaign))], AtomicFile.Write);
+        }
     }
 
     /// <summary>Stores the record of a run that is about to end as completed. It replaces any earlier one.</summary>

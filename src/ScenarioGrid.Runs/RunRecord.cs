@@ -26,7 +26,7 @@ public abstract class RunRecord(RunManifest manifest, ComponentCatalog catalog)
     public RunManifest Manifest => manifest;
 
     /// <summary>The id of the run.</summary>
-    public string Id => manifest.Run;
+    public virtual string Id => manifest.Run;
 
     /// <summary>The kinds of this process.</summary>
     public ComponentCatalog Catalog => catalog;
@@ -127,7 +127,7 @@ public abstract class RunRecord(RunManifest manifest, ComponentCatalog catalog)
     protected internal abstract Task<byte[]> ReadEvidenceAsync();
 
     /// <summary>Returns the advice that follows the name of a damaged file.</summary>
-    protected internal virtual string DescribeRepair() => RunCompatibility.DescribeRepair(manifest, catalog);
+    protected internal abstract string DescribeRepair();
 
     /// <summary>Returns the name of a file for messages.</summary>
     protected internal abstract string Locate(string file);

@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
@@ -91,6 +92,11 @@ internal sealed class OutputFile
         if (RunLayout.IsFileOfRun(file.FullName))
         {
             return "belongs to a run";
+        }
+
+        if (file.Name == ClusterState.FileName && File.Exists(new ClusterFolder(file.DirectoryName!).PasswordFile))
+        {
+            return "belongs to a cluster";
         }
 
         if (kind.HasWritten(file.FullName))

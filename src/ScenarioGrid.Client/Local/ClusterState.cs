@@ -16,7 +16,8 @@ public sealed record ClusterState
     /// </summary>
     public const int CurrentSchema = 2;
 
-    private const string FileName = "cluster.json";
+    /// <summary>The name of the file in the cluster's folder.</summary>
+    public const string FileName = "cluster.json";
 
     public int Schema { get; init; } = CurrentSchema;
 

@@ -47,6 +47,9 @@ public abstract record ClusterAddress
         };
     }
 
+    /// <inheritdoc cref="Text"/>
+    public sealed override string ToString() => Text;
+
     private static RedisAddress ParseRedis(Uri uri, string text)
     {
         const int defaultPort = 6379;

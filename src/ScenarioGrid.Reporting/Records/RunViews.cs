@@ -56,12 +56,21 @@ public sealed class RunViews(RunRecord record)
         ?? (await RenderAsync(RunLayout.Report) is { } file ? StoredReport.Parse(file.ToBytes()) : null);
 
     /// <summary>Returns the settings of the run.</summary>
-    /// <exception cref="RunFolderException">Its campaign file is missing or was changed.</exception>
+    /// <exception cref="RunFolderException">It has stored none, and its campaign file is missing or was changed.
+    /// </exception>
     public async Task<KnownSettings> GetSettingsAsync()
     {
         var stored = await record.ReadAsync(RunLayout.Settings, RunSettings.Json)
             ?? (await record.TryBindAsync() is { } campaign ? RunSettings.From(campaign) : null);
-        return new KnownSettings(stored, await record.ReadCampaignTextAsync());
+        try
+        {
+            return new KnownSettings(stored, await record.ReadCampaignTextAsync());
+        }
+        catch (RunFolderException e) when (stored is not null)
+        {
+            record.Warn($"warning: {e.Message}");
+            return new KnownSettings(stored, CampaignText: null);
+        }
     }
 
     /// <summary>Returns the table of all configurations, and the results that belong in it.</summary>

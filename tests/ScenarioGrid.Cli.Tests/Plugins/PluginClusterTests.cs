@@ -24,22 +24,26 @@ public sealed class PluginClusterTests : IDisposable
     public void Dispose() => _runs.Dispose();
 
     [Fact]
-    public async Task Results_are_fetched_only_with_the_build_that_computed_them()
+    public async Task Any_client_shows_the_stored_status_but_only_the_same_build_computes()
     {
         await using var silo = await EmbeddedGrid.StartAsync(WithPlugin, 1);
         await using var cluster = await FakeCluster.StartForAsync(silo.Service);
         using var rebuilt = new PluginCopy().Touch();
-        string[] show = ["show", "first", "--cluster", cluster.Address, "--runs", _runs["other"]];
+        string[] run = ["first", "--cluster", cluster.Address, "--runs", _runs["other"]];
 
         (await SubmitAsync(cluster, PluginCopy.Original)).Expect(ExitCode.Ok);
-        var without = (await ConsoleRun.RunAsync(show)).Expect(ExitCode.NotFound);
-        var otherBuild = (await ConsoleRun.RunAsync([.. show, "--plugin", rebuilt.Dll])).Expect(ExitCode.NotFound);
+        var shown = (await ConsoleRun.RunAsync(["show", .. run])).Expect(ExitCode.Ok);
+        var without = (await ConsoleRun.RunAsync(["verify", .. run])).Expect(ExitCode.NotFound);
+        var otherBuild = (await ConsoleRun.RunAsync(["verify", .. run, "--plugin", rebuilt.Dll]))
+            .Expect(ExitCode.Usage);
+        (await ConsoleRun.RunAsync(["verify", .. run, "--plugin", PluginCopy.Original])).Expect(ExitCode.Ok);
 
         var expected = await CampaignRunner.RunAsync(CampaignLoader.Load(PluginCopy.Campaign, WithPlugin));
-        Assert.Equal(expected.ResultHash, RunManifest.Read(Path.Combine(_runs["first"], "manifest.json")).ResultHash);
-        Assert.Contains($"--plugin PATH/{PluginCopy.Name}.dll", Assert.Single(without.ErrorLines));
-        Assert.StartsWith("PLUGIN_MISMATCH", Assert.Single(otherBuild.ErrorLines));
-        Assert.Empty(RunFolder.ListIds(_runs["other"]));
+        Assert.All([_runs["first"], _runs["other/first"]], folder =>
+            Assert.Equal(expected.ResultHash, RunManifest.Read(Path.Combine(folder, "manifest.json")).ResultHash));
+        Assert.Contains("No limits", shown.OutLines[0]);
+        Assert.Contains(PluginCopy.Name, Assert.Single(without.ErrorLines));
+        Assert.Contains(PluginCopy.Name, Assert.Single(otherBuild.ErrorLines));
     }
 
     [Fact]

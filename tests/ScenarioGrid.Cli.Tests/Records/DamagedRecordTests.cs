@@ -74,6 +74,71 @@ public sealed class DamagedRecordTests(SmallRun small) : IDisposable
     }
 
     [Theory]
+    [InlineData("json", RunLayout.Report)]
+    [InlineData("html", RunLayout.Page)]
+    public async Task A_report_without_a_checksum_is_neither_served_in_part_nor_replaced(string format, string file)
+    {
+        var run = new RunCopy(small, _folder.Path).OfOtherVersion().With("files", null!);
+        var line = $"report RUN --format {format}";
+        var intact = (await run.RunAsync($"{line} --out -")).Expect(ExitCode.Ok);
+
+        File.WriteAllText(run[file], intact.Out[..(intact.Out.Length / 2)]);
+        var cut = (await run.RunAsync($"{line} --out -")).Expect(ExitCode.Ok);
+        File.Delete(run[file]);
+        (await run.RunAsync(line)).Expect(ExitCode.Usage);
+
+        Assert.DoesNotContain("damaged", intact.Error, StringComparison.Ordinal);
+        Assert.Contains($"{run[file]} is damaged", cut.Error, StringComparison.Ordinal);
+        Assert.False(File.Exists(run[file]));
+    }
+
+    [Fact]
+    public async Task Resume_restores_the_names_of_the_results()
+    {
+        var run = new RunCopy(small, _folder.Path).Damage(RunLayout.Columns, isMissing: true);
+
+        (await run.RunAsync("resume RUN")).Expect(ExitCode.Ok);
+
+        Assert.Empty((await run.RunAsync("export RUN")).Expect(ExitCode.Ok).Error);
+    }
+
+    [Fact]
+    public async Task Compare_does_not_need_the_campaign_file()
+    {
+        var run = new RunCopy(small, _folder.Path);
+        var intact = (await run.RunAsync("compare RUN:0 RUN:1")).Expect(ExitCode.Ok);
+
+        var edited = (await run.Damage(RunLayout.Campaign).RunAsync("compare RUN:0 RUN:1")).Expect(ExitCode.Ok);
+
+        Assert.Equal(intact.Out, edited.Out);
+        Assert.Contains(RunLayout.Campaign, edited.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Advice_names_the_copy_and_not_its_original()
+    {
+        var run = new RunCopy(small, _folder.Path).With("run", "original").Damage(RunLayout.Screen);
+
+        var shown = (await run.RunAsync("show RUN")).Expect(ExitCode.Ok);
+
+        Assert.EndsWith("done", Assert.Single(shown.ErrorLines), StringComparison.Ordinal);
+        Assert.DoesNotContain("original", shown.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_export_does_not_replace_the_state_of_a_cluster()
+    {
+        var run = new RunCopy(small, _folder.Path);
+        string[] export = ["export", run.Folder, "--format", "json", "--out", _folder["cluster.json"]];
+        File.WriteAllText(_folder["cluster.json"], "{}");
+        (await ConsoleRun.RunAsync(export)).Expect(ExitCode.Ok);
+
+        File.WriteAllText(_folder["store.password"], "invented");
+
+        Assert.Contains("belongs to a cluster", (await ConsoleRun.RunAsync(export)).Expect(ExitCode.Usage).Error);
+    }
+
+    [Theory]
     [InlineData("show RUN")]
     [InlineData("export RUN")]
     [InlineData("compare RUN:0 RUN:recommended")]

@@ -28,8 +28,9 @@ internal static class CellName
         var isRefused = name == Recommended
             && report is null or { ChosenCell: not null, Action: RecommendedAction.None };
         var cell = report?.ChosenCell ?? (columns.Grid.Count == 1 ? 0 : null);
+        var cause = report is null ? "has no stored recommendation" : "recommends no configuration";
         return (isRefused ? null : cell) ?? throw new CommandException(
-            ExitCode.Usage, $"{run.Record.Id} recommends no configuration; name one by its number");
+            ExitCode.Usage, $"{run.Record.Id} {cause}; name one by its number");
     }
 
     /// <summary>Returns the number of a cell of a campaign that has not been run.</summary>

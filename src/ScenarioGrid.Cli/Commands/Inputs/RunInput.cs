@@ -62,7 +62,7 @@ internal sealed class RunInput
         var clusterText = parsed.GetValue(Cluster);
         var localPath = CommonOptions.FindRunPath(root, id);
         var hasLocalCopy = localPath is not null;
-        if (CommonOptions.IsPath(id) || ClusterOption.Find(clusterText) is not { } address)
+        if (CommonOptions.IsPath(id) || FindCluster(clusterText, hasLocalCopy) is not { } address)
         {
             return CommonOptions.GetRunPath(root, id);
         }
@@ -94,6 +94,19 @@ internal sealed class RunInput
         {
             terminal.WriteMessage($"{e.CodeText}: {e.Message}; using the results fetched earlier");
             return CommonOptions.GetRunPath(root, id);
+        }
+    }
+
+    /// <summary>Returns the cluster to ask, or null. That of another user does not hide a local run.</summary>
+    private static ClusterAddress? FindCluster(string? option, bool hasLocalCopy)
+    {
+        try
+        {
+            return ClusterOption.Find(option);
+        }
+        catch (UnauthorizedAccessException) when (hasLocalCopy && option is null)
+        {
+            return null;
         }
     }
 

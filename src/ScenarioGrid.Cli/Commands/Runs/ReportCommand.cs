@@ -66,7 +66,9 @@ internal static class ReportCommand
     /// <summary>Prints the path of the run's own file, after writing it if the run has no intact one.</summary>
     private static void KeepInFolder(FolderRecord record, RunView view, string path)
     {
-        CommonOptions.Require(view.Origin != ViewOrigin.Plain || !record.Manifest.IsFinished || !File.Exists(path),
+        // Without a list of files, a plain summary would later be taken for the run's report.
+        var isFree = !record.Manifest.IsFinished || (record.Manifest.Files is not null && !File.Exists(path));
+        CommonOptions.Require(view.Origin != ViewOrigin.Plain || isFree,
             $"only a plain summary could replace {path}; write it to another file with --out");
         if (view.Origin == ViewOrigin.Stored)
         {

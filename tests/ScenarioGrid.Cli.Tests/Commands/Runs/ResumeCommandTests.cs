@@ -117,8 +117,8 @@ public class ResumeCommandTests(SmallRun run)
         var ended = (await ConsoleRun.RunAsync([command, "done", .. rest, "--runs", copy.Path])).Expect(
             ExitCode.NotFound);
         Assert.Equal("", ended.Out);
-        Assert.EndsWith("compute it again with: scenariogrid resume done", Assert.Single(ended.ErrorLines),
-            StringComparison.Ordinal);
+        Assert.EndsWith($"compute it again with: {ShellCommand.Format(["resume", copy["done"]])}",
+            Assert.Single(ended.ErrorLines), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public class RunCommandTests(SmallRun run)
     {
         var ended = (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", run.Root, "--id", "done"))
             .Expect(ExitCode.NotFound);
-        Assert.Contains("exists; resume it with 'scenariogrid resume done'", Assert.Single(ended.ErrorLines),
+        Assert.Contains("exists; choose another name with --id", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
     }
 

@@ -181,11 +181,13 @@ public sealed class RequestQueueTests
         var atTimeout = queue.OverdueThreads;
         time.Advance(TimeSpan.FromMinutes(1));
         var later = queue.OverdueThreads;
+
+        // A turn ends just after its request. One that the owner has already sent begins only then.
+        var next = queue.RunRequestAsync("ann", () => Task.FromResult(queue.OverdueThreads));
         work.Release();
         await request;
-        var afterwards = await queue.RunRequestAsync("ann", () => Task.FromResult(queue.OverdueThreads));
 
-        Assert.Equal((0, 1, 0), (atTimeout, later, afterwards));
+        Assert.Equal((0, 1, 0), (atTimeout, later, await next));
     }
 
     private static Task<int> CheckBudgetAsync()
