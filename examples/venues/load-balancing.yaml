@@ -30,7 +30,7 @@ scenario:
     - {at: 8h, shock: gas-demand, chain: ethereum, multiple: 2.2, for: 12h}
     - {name: flight, at: 8h, shock: liquidity-flight, venue: deep, fraction: 85 %, halfLife: 12h}
 measures:
-  # It is negative today, because traders buy the collateral that liquidations dump in one pool.
+  # It includes gas. It is low today, because traders buy the collateral that liquidations dump in one pool.
   routingCost: traders.cost + mover.movingCost
 sweep:
   router.policy: [single, pro-rata, optimal, congestion-aware]

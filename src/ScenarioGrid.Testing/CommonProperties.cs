@@ -1,4 +1,5 @@
 using System.Reflection;
+using ScenarioGrid.Testing.Connections;
 using ScenarioGrid.Testing.Convergence;
 using ScenarioGrid.Testing.PropertyChecks;
 
@@ -41,7 +42,8 @@ public static class CommonProperties
     /// <typeparam name="T">A public class with a <c>[Component]</c> or <c>[Shock]</c> attribute.</typeparam>
     /// <param name="partners">
     /// Other assemblies whose components the kind is coupled to. Generated inputs stay within the bounds of their
-    /// outputs, and a shock may target their stress inputs.
+    /// outputs, and a shock may target their stress inputs. If they include the built-in kinds, every connection of the
+    /// kind must also pass the <see cref="ConnectionChecker"/>.
     /// </param>
     /// <exception cref="ArgumentException">The class does not declare a kind.</exception>
     /// <exception cref="ComponentAssertionException">A property is violated. The message lists them all.</exception>
@@ -49,7 +51,17 @@ public static class CommonProperties
         where T : class
     {
         var catalog = new ComponentCatalog([typeof(T).Assembly, .. partners]);
-        Verify(KindLookup.Find(catalog, typeof(T)), catalog);
+        var kind = KindLookup.Find(catalog, typeof(T));
+        Verify(kind, catalog);
+        if (kind.Shock is null && catalog.Shocks.ContainsKey(WellKnownNames.Kinds.ChainHalt))
+        {
+            var defects = new ConnectionChecker(catalog).Check(kind).Where(result => result.IsDefect).ToList();
+            if (defects.Count > 0)
+            {
+                var others = defects.Skip(1).Select(defect => $"Also {defect.Relation} at {defect.Connection}.");
+                throw new ComponentAssertionException(string.Join('\n', others.Prepend(defects[0].ToString())));
+            }
+        }
     }
 
     /// <summary>Checks all properties of a kind. Use this overload to test every kind of a catalog.</summary>

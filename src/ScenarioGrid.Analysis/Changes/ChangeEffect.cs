@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
@@ -14,12 +15,16 @@ namespace ScenarioGrid.Analysis.Changes;
 /// A change must affect an exact or simulated figure, unless the proposal meets its limits and the change is tighter
 /// or a filled bound. One that allows more credit must also reach the limits: the new loans must be simulated, or an
 /// exact figure that has a limit must show them. Any other bound that is loosened must be reached in some case, or
-/// worsen such a figure. A change that raises an annual loss must use the headroom of a limit.
+/// worsen such a figure. A change that raises an annual loss must use the headroom of a limit. One that makes
+/// borrowing cheaper must worsen a limited figure, or change a utilisation while the withdrawal queue has a limit.
 /// </remarks>
 internal sealed class ChangeEffect(Campaign campaign, SettingChange change, PairedCases cases)
 {
     /// <summary>The time that borrowers need to react to a rate, in years (assumed: 30 days).</summary>
     private const double ReactionTime = 30 / 365.0;
+
+    /// <summary>The change of a utilisation that exceeds the effect of a few days' interest (assumed).</summary>
+    private const double MinUtilisationChange = 0.001;
 
     private readonly HashSet<int> _limited =
         [.. campaign.Limits.SelectMany(campaign.GetTerms)];
@@ -49,6 +54,11 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         if (change.Setting is { IsRate: true } && LiquidatesByInterest())
         {
             return UntestedReason.Interest;
+        }
+
+        if (LowersBorrowRate() && !WorsensLimitedRate() && !TestsLiquidity())
+        {
+            return UntestedReason.Withdrawals;
         }
 
         if (RaisesUnseenLoss())
@@ -139,6 +149,34 @@ internal sealed class ChangeEffect(Campaign campaign, SettingChange change, Pair
         var proposed = GetValue(change.Proposed);
         return proposed != GetValue(change.Current) && proposed == GetValue(change.Reverted);
     }
+
+    private bool LowersBorrowRate() => (change.Setting?.Term ?? change.Term) switch
+    {
+        BookTerm.RateKink => change.Increase > 0,
+        BookTerm.RateBase or BookTerm.RateSlope or BookTerm.RateSlopeHigh => change.Increase < 0,
+        _ => false,
+    };
+
+    private bool WorsensLimitedRate() => campaign.Limits.Any(limit => _figures.Exists(shift => shift.Worsens(limit)));
+
+    /// <summary>Returns true if the withdrawal queue has a limit, and the proposal changes the cash.</summary>
+    private bool TestsLiquidity()
+    {
+        List<int> Find(string port) =>
+            [.. cases.Campaign.Measures.Index().Where(m => IsOfLender(m.Item, port)).Select(m => m.Index)];
+        var queues = Find(WellKnownNames.Ports.WithdrawalQueue).FindAll(_limited.Contains);
+        var utilisations = Find(WellKnownNames.Ports.Utilisation);
+        bool Differs(CellResult before, CellResult after) => queues.Exists(queue => cases.Differs(before, after, queue))
+            || utilisations.Exists(measure => Math.Abs(cases.GetRise(before, after, measure)) > MinUtilisationChange);
+
+        var pairs = cases.All.Select(
+            inCase => cases.Run(inCase with { MeasuresOnlyCriteria = false }, change.Current, change.Proposed));
+        return queues.Count > 0 && pairs.Any(pair => pair.All(run => run.Error is null) && Differs(pair[0], pair[1]));
+    }
+
+    /// <summary>Returns true for a measure of the changed lender, or of one of its reserves.</summary>
+    private bool IsOfLender(MeasureSpec measure, string port) => !measure.IsSum && change.IsInstanceOf(measure)
+        && measure.Port.Name.Split('.')[0].EndsWith(port, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns true if the higher interest on the asset soon makes material debt liquidatable.</summary>
     private bool LiquidatesByInterest()

@@ -81,6 +81,10 @@ internal sealed class PairedCases
     public bool Differs(CellResult before, CellResult after, int measure) =>
         Differs(before, after, measure, mean => mean.Value);
 
+    /// <summary>Returns the rise of the mean of a measure.</summary>
+    public double GetRise(CellResult before, CellResult after, int measure) =>
+        GetMean(after, measure).Value - GetMean(before, measure).Value;
+
     /// <summary>Returns true if the spread of a measure across paths differs by more than rounding.</summary>
     public bool DiffersInSpread(CellResult before, CellResult after, int measure) =>
         Differs(before, after, measure, mean => mean.StandardError);
@@ -89,13 +93,14 @@ internal sealed class PairedCases
     public static CaseRequest Configure(CaseRequest inCase, double[] settings) =>
         inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] };
 
+    private Estimate GetMean(CellResult result, int measure) =>
+        result.At(measure, Campaign.Statistics.ToList().IndexOf("mean"), Campaign.Statistics.Count);
+
     private bool Differs(CellResult before, CellResult after, int measure, Func<Estimate, double> select)
     {
-        var campaign = Campaign;
-        var mean = campaign.Statistics.ToList().IndexOf("mean");
-        var first = before.At(measure, mean, campaign.Statistics.Count);
-        var second = after.At(measure, mean, campaign.Statistics.Count);
-        var smallest = campaign.Measures[measure].Port.Unit == Usd.Info ? Cent : Rounding * Rounding;
+        var first = GetMean(before, measure);
+        var second = GetMean(after, measure);
+        var smallest = Campaign.Measures[measure].Port.Unit == Usd.Info ? Cent : Rounding * Rounding;
         var size = Math.Min(Math.Abs(first.Value), Math.Abs(second.Value));
         return first.HasData != second.HasData || Math.Abs(select(first) - select(second)) > Rounding * size + smallest;
     }

@@ -25,6 +25,9 @@ public enum UntestedReason
 
     /// <summary>The change raises an annual loss, but uses the headroom of no limit.</summary>
     AnnualLoss,
+
+    /// <summary>The change makes borrowing cheaper, but no limit shows whether depositors can still withdraw.</summary>
+    Withdrawals,
 }
 
 /// <summary>A change of one setting that a run does not test.</summary>

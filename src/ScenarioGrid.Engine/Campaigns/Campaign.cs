@@ -356,6 +356,12 @@ public sealed record ShockSpec(string Name, ComponentKind Kind, double[] Values,
     /// <summary>The members of the group that <see cref="Target"/> names, or else that target alone.</summary>
     public IReadOnlyList<string> Targets { get => field ?? [Target]; init; }
 
+    /// <summary>The key of the part of the target that the shock changes, or null for the whole target.</summary>
+    public string? Part { get; init; }
+
+    /// <summary>The name of the port that the shock changes.</summary>
+    public string StressInput => Part is null ? Kind.Shock!.StressInput : $"{Kind.Shock!.StressInput}.{Part}";
+
     /// <summary>True if the shock moves the price of a market.</summary>
     public bool MovesPrice => Kind.Shock?.StressInput == WellKnownNames.Ports.LogShift;
 

@@ -2,9 +2,11 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
-/// <summary>The instances that must exchange claims, because they share a venue's depth (docs/adr/0042).</summary>
+/// <summary>The instances that must exchange claims, because they share a venue's depth or block space.</summary>
 internal sealed class SharedDepth
 {
+    private readonly ILookup<int, int> _senders;
+
     public SharedDepth(IReadOnlyList<InstanceSpec> instances, IReadOnlyList<Wire> pushes)
     {
         bool Is<T>(int instance) => typeof(T).IsAssignableFrom(instances[instance].Kind.Type);
@@ -17,6 +19,7 @@ internal sealed class SharedDepth
         var claimants = Graph.Reach(contested.Select(wire => wire.From.Instance), claimant => senders[claimant]);
         Claimants = claimants;
         Relays = claimants.Where(Is<IDepthRelay>).ToHashSet();
+        _senders = senders;
         Providers = senders.Where(claimants.Overlaps).Select(provider => provider.Key).ToHashSet();
     }
 
@@ -29,7 +32,11 @@ internal sealed class SharedDepth
     /// <summary>The instances that receive the claims of the claimants.</summary>
     public IReadOnlySet<int> Providers { get; }
 
-    /// <summary>Returns true if an inbox receives claims on depth.</summary>
+    /// <summary>Returns the providers that receive claims from any of some instances.</summary>
+    public IReadOnlySet<int> FindProviders(IReadOnlySet<int> claimants) =>
+        Providers.Where(provider => claimants.Overlaps(_senders[provider])).ToHashSet();
+
+    /// <summary>Returns true if an inbox receives claims on depth or block space.</summary>
     public static bool IsClaim(PortInfo inbox) =>
-        inbox.Name is WellKnownNames.Ports.SellClaim or WellKnownNames.Ports.BuyClaim;
+        inbox.Name is WellKnownNames.Ports.SellClaim or WellKnownNames.Ports.BuyClaim or WellKnownNames.Ports.GasClaim;
 }

@@ -60,7 +60,7 @@ internal sealed class TickOrder
     }
 
     /// <summary>Precedes each step of claimants by claims that flow to the venues, and totals that flow back.</summary>
-    private static IEnumerable<TickPhase> AddClaims(TickPhase[] steps, SharedDepth depth)
+    private IEnumerable<TickPhase> AddClaims(TickPhase[] steps, SharedDepth depth)
     {
         static TickPhase Select(TickPhase step, PhaseAction action, IReadOnlySet<int> instances) =>
             new(action, [.. step.Instances.Where(instances.Contains)]);
@@ -76,6 +76,11 @@ internal sealed class TickOrder
                 phases.AddRange(later.Select(next => Select(next, PhaseAction.PassClaims, depth.Relays)));
                 later.Reverse();
                 phases.AddRange(later.Select(next => Select(next, PhaseAction.PublishClaims, depth.Providers)));
+
+                // Chains have already stepped, and only add up the claims on their blocks.
+                var chains = depth.FindProviders(step.Instances.ToHashSet())
+                    .Where(chain => GetStage(chain) < Stage.Protocol);
+                phases.Add(new TickPhase(PhaseAction.PublishClaims, [.. chains.Order()]));
             }
 
             phases.Add(step);

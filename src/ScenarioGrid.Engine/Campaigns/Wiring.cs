@@ -249,10 +249,10 @@ public sealed class Wiring
         var otherPort = FindPort(other.Kind, info);
         if (otherPort < 0)
         {
+            var missing = $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}'";
             _errors.Add(new WiringError(spec.Name, slot, targetName, "WRONG_KIND",
-                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no "
-                + $"{(isPush ? "inbox or stress input" : "output")} '{info.Route.Port}' "
-                + $"that {spec.Kind.NameWithArticle} needs"));
+                $"{spec.Name}.{slot}: '{other.Name}' is {other.Kind.NameWithArticle}, which has no {missing} "
+                + $"that {spec.Kind.NameWithArticle} needs{AdviseOnCondition(spec.Kind, other.Kind)}"));
         }
         else if (!other.Kind.Ports[otherPort].Unit.IsCompatibleWith(info.Unit))
         {
@@ -285,6 +285,12 @@ public sealed class Wiring
             }
         }
     }
+
+    /// <summary>Returns the advice for a provider from another assembly that states no condition, or "".</summary>
+    private static string AdviseOnCondition(ComponentKind consumer, ComponentKind provider) =>
+        provider.Type.Assembly != consumer.Type.Assembly && !provider.Parts.Contains(typeof(Condition))
+            ? " (in a plug-in, add the part Condition and set its ports)"
+            : "";
 
     /// <summary>
     /// Returns the instances that a route of <paramref name="instance"/> reaches from <paramref name="start"/>,

@@ -310,7 +310,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         return formula with
         {
             Target = link.Register,
-            Low = link.Port.Name == "liquidityFlow" ? double.MinValue : 0,
+            Low = link.Port.Name.Split('.')[0] == "liquidityFlow" ? double.MinValue : 0,
             High = link.Port.Unit == Fraction.Info ? 1 : double.MaxValue,
             Tolerance = link.Port.Kind == LaneKind.Inbox ? AmountTolerance : ShareTolerance,
         };

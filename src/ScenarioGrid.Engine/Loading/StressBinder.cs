@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -125,7 +126,9 @@ internal sealed class StressBinder(
         }
 
         var slot = kind.Shock!.Slot;
-        var numbers = kinds.ReadValues(map, kind, ["shock", slot, .. CommonKeys, .. StressTime.GetFields(kind)]);
+        string[] targetKeys = kind.Shock.PartKey is { } partKey ? [slot, partKey] : [slot];
+        string[] otherKeys = ["shock", .. targetKeys, .. CommonKeys, .. StressTime.GetFields(kind)];
+        var numbers = kinds.ReadValues(map, kind, otherKeys);
         CheckSign(map, kind, numbers);
         var time = ReadTime(map, parent);
         if (keys.Text(map, slot) is not { } target)
@@ -150,6 +153,7 @@ internal sealed class StressBinder(
             {
                 Path = map.Path,
                 Targets = members,
+                Part = ReadPart(map, kind.Shock, members),
                 WrittenParameters = KindReader.FindWritten(map, kind),
                 Crisis = FindCrisis(),
             });
@@ -157,6 +161,32 @@ internal sealed class StressBinder(
         }
 
         return first;
+    }
+
+    /// <summary>
+    /// Returns the key of the part that an entry selects, which each of its targets must have, or null.
+    /// </summary>
+    private string? ReadPart(SpecMap map, ShockAttribute shock, string[] targets)
+    {
+        if (shock.PartKey is not { } key || !map.TryGet(key, out _) || keys.Text(map, key) is not { } name)
+        {
+            return null;
+        }
+
+        var part = PositionBook.ToMeasureKey(name.Text);
+        foreach (var target in targets.Select(target => SlotNames.Find(instances, target)).OfType<InstanceSpec>())
+        {
+            var known = target.Kind.Ports.Where(port => port.Name == $"{shock.StressInput}.{port.Key}")
+                .Select(port => port.Key!).ToList();
+            if (!known.Contains(part))
+            {
+                var remedy = known.Count == 0 ? $"remove {key}" : $"write one of {string.Join(", ", known)}";
+                Problems.Add(name, "UNKNOWN_REF",
+                    $"{key}: {target.Name} has no separate reserve that lends {Diagnostic.Quote(name.Text)}; {remedy}");
+            }
+        }
+
+        return part;
     }
 
     private void CheckSign(SpecMap map, ComponentKind kind, double[] numbers)

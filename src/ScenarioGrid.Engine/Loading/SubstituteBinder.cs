@@ -120,7 +120,7 @@ internal sealed class SubstituteBinder(BoundScenario system, Sweep sweep, KeyRea
 
         var wiringErrors = new Wiring(Wiring.Substitute(wired, replaced, by)).Errors.Select(f => f.Message);
         var shockErrors = system.Shocks
-            .Where(s => s.Targets.Any(IsReplaced) && other.Kind.FindPort(s.Kind.Shock!.StressInput) is null)
+            .Where(s => s.Targets.Any(IsReplaced) && other.Kind.FindPort(s.StressInput) is null)
             .Select(s => $"{s.Name} cannot be applied to {other.Kind.NameWithArticle}");
         var measureErrors = criteria
             .Where(m => IsReplaced(m.Slot ?? wired[m.Instance].Name) && !HasMeasure(wired, other, m))

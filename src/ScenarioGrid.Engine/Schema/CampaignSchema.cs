@@ -231,6 +231,11 @@ public sealed partial class CampaignSchema
         {
             properties[shock.Slot] = Identifier(GroupOrSlot);
             required.Add(shock.Slot);
+            if (shock.PartKey is { } partKey)
+            {
+                const string Part = "The part of the target that is shocked, such as the reserve of one asset.";
+                properties[partKey] = new JsonObject { ["type"] = "string", ["description"] = Part };
+            }
         }
 
         foreach (var slot in kind.Slots)

@@ -19,6 +19,7 @@ internal sealed class MeasureAccumulator
     private readonly Aggregation _aggregation;
     private readonly double[] _values;
     private readonly Lane? _weights;
+    private readonly Lane? _totals;
     private readonly bool _isWeightALevel;
     private readonly (Lane Lane, int Row)[] _events;
     private readonly double[] _counts;
@@ -41,6 +42,7 @@ internal sealed class MeasureAccumulator
         _aggregation = port.Aggregation;
         _values = new double[_port.Paths];
         _weights = port.MeanOver is { } weights ? findLane(weights) : null;
+        _totals = port.MeanTotal is { } totals ? findLane(totals) : null;
         _isWeightALevel = port.IsMeanOverLevel;
         _events = _weights is not null ? [(_weights, 0)] : [.. port.DefinedWhen.Select(o => (findLane(o.Port), o.Row))];
         _counts = _events.Length == 0 ? [] : new double[_port.Paths];
@@ -55,6 +57,7 @@ internal sealed class MeasureAccumulator
     public void MarkLanesAsRead()
     {
         _port.IsRead = true;
+        _totals?.IsRead = true;
         _ongoing?.IsRead = true;
         foreach (var (lane, _) in _events)
         {
@@ -123,7 +126,7 @@ internal sealed class MeasureAccumulator
             var scale = _isWeightALevel ? duration : 1;
             for (var i = 0; i < accumulated.Length; i++)
             {
-                accumulated[i] += now[i] * (weights[i] * scale);
+                accumulated[i] += _totals is null ? now[i] * (weights[i] * scale) : _totals[i];
                 counts[i] += weights[i] * scale;
             }
         }

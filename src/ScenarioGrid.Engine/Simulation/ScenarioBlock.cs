@@ -41,6 +41,7 @@ public sealed class ScenarioBlock
         var wiring = plan.WiringVariants.GetWiring(settings);
         _shocks = new ShockSchedule(plan.GetShocks(settings), instances,
             wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
+        DescribeWiringToLanes(wiring);
         _startPasses = wiring.InitialisationPasses;
         foreach (var wire in wiring.Inputs)
         {
@@ -188,6 +189,26 @@ public sealed class ScenarioBlock
         foreach (var measure in Enumerable.Range(0, _measures.Length).Where(IsNeeded))
         {
             _measures[measure]?.MarkLanesAsRead();
+        }
+    }
+
+    private void DescribeWiringToLanes(Wiring wiring)
+    {
+        var driven = wiring.Inboxes.Select(box => LaneAt(box.To)).Concat(_shocks.Inputs).ToHashSet();
+        foreach (var lanes in _instances.SelectMany(instance => instance.Lanes))
+        {
+            if (lanes is [{ Kind: LaneKind.Inbox or LaneKind.StressInput } lane])
+            {
+                lane.IsDriven = driven.Contains(lane);
+            }
+        }
+
+        foreach (var box in wiring.Inboxes)
+        {
+            foreach (var wire in box.Wires)
+            {
+                LaneAt(wire.From).SenderCount = box.Wires.Count;
+            }
         }
     }
 

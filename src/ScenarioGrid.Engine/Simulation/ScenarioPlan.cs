@@ -297,7 +297,7 @@ public sealed class ScenarioPlan
         ShockSpec spec, string target, EffectiveStress timing, double[] settings) => new(
         spec.Kind.CreateShock(GetParameterValues(spec, settings)),
         WiringVariants.ResolveInstance(target, settings),
-        spec.Kind.Shock!.StressInput,
+        spec.StressInput,
         timing,
         GetRandomDelays(timing));
 

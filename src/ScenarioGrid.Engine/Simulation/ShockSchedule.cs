@@ -50,6 +50,9 @@ public sealed class ShockSchedule
         _inputs.AddRange(withoutShocks.Select(p => new ShockedInput(p, [])).ToArray());
     }
 
+    /// <summary>The stress inputs that the schedule sets.</summary>
+    internal IEnumerable<Lane> Inputs => _inputs.Select(shocked => shocked.Input);
+
     /// <summary>Returns the total random delay of an onset, in seconds, for the paths of one vector.</summary>
     public static Vec DrawDelay(IReadOnlyList<RandomDelay> jitters, in Tick tick, int i)
     {

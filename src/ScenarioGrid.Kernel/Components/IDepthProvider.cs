@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Kernel.Components;
 
-/// <summary>A component whose depth is divided among several <see cref="IDepthClaimant"/>s.</summary>
+/// <summary>A component whose depth or block space is divided among <see cref="IDepthClaimant"/>s.</summary>
 public interface IDepthProvider
 {
     /// <summary>Publishes the totals by which the claimants divide their claims to obtain their shares.</summary>

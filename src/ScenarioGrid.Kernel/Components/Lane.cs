@@ -83,6 +83,15 @@ public abstract class Lane
     /// </summary>
     public bool IsRead { get; set; } = true;
 
+    /// <summary>
+    /// False for a stress input or an inbox that no shock and no other instance changes in this block. Its component
+    /// may then skip the work of checking it.
+    /// </summary>
+    public bool IsDriven { get; set; } = true;
+
+    /// <summary>For a push, the number of pushes that its inbox adds up, including this one.</summary>
+    public int SenderCount { get; set; } = 1;
+
     /// <summary>Values of the first row, one per path.</summary>
     public unsafe Span<double> Span => new(_first, Paths);
 

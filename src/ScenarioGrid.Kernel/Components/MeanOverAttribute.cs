@@ -15,4 +15,10 @@ public sealed class MeanOverAttribute(string port) : Attribute
     /// also weighted by its length.
     /// </summary>
     public bool IsLevel { get; init; }
+
+    /// <summary>
+    /// Property name of a lane that is summed instead of the weighted port, or null. A wait needs one if a stoppage
+    /// also delays the items of earlier ticks. The weight must then be positive, so that every path has a mean.
+    /// </summary>
+    public string? Total { get; init; }
 }

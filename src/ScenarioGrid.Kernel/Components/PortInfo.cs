@@ -174,6 +174,11 @@ public sealed record PortInfo(
         ? GetSiblingName(PropertyChain, mean.Port)
         : null;
 
+    /// <summary>Name of the port that is summed for the mean, or null. See <see cref="MeanOverAttribute"/>.</summary>
+    public string? MeanTotal { get; } = PropertyChain[^1].GetCustomAttribute<MeanOverAttribute>()?.Total is { } total
+        ? GetSiblingName(PropertyChain, total)
+        : null;
+
     /// <summary>True if the port that weights the mean is a level. See <see cref="MeanOverAttribute"/>.</summary>
     public bool IsMeanOverLevel { get; } =
         PropertyChain[^1].GetCustomAttribute<MeanOverAttribute>() is { IsLevel: true };
@@ -197,7 +202,7 @@ public sealed record PortInfo(
         : null;
 
     /// <summary>True if the port is undefined on paths where no relevant event occurred.</summary>
-    public bool CanBeUndefined => MeanOver is not null || DefinedWhen.Count > 0;
+    public bool CanBeUndefined => (MeanOver is not null && MeanTotal is null) || DefinedWhen.Count > 0;
 
     /// <summary>
     /// Names of the forced-sales and loss ports of the feedback loop that this push closes, or null. They come from a

@@ -12,4 +12,10 @@ public sealed class ShockAttribute(string name, string slot, string stressInput)
 
     /// <summary>Name of the stress input that the shock changes on the target instance.</summary>
     public string StressInput { get; } = stressInput;
+
+    /// <summary>
+    /// Optional key of the stress entry that selects one part of the target, such as the reserve of one asset, or null.
+    /// The shock then changes the stress input of that part in a <see cref="PartMap"/>.
+    /// </summary>
+    public string? PartKey { get; init; }
 }

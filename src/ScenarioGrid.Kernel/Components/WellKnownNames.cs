@@ -59,6 +59,9 @@ public static class WellKnownNames
         /// <summary>Expected cost of an attack.</summary>
         public const string ExpectedCost = "expectedCost";
 
+        /// <summary>Claims of lenders on the block space of a chain.</summary>
+        public const string GasClaim = "gasClaim";
+
         /// <summary>Indicator that an instance is operating.</summary>
         public const string IsUp = "isUp";
 
@@ -115,6 +118,12 @@ public static class WellKnownNames
 
         /// <summary>Loss that an attack causes to its victims.</summary>
         public const string VictimLoss = "victimLoss";
+
+        /// <summary>Share of a lender's deposits that is lent.</summary>
+        public const string Utilisation = "utilisation";
+
+        /// <summary>Withdrawals that wait for a lender's cash.</summary>
+        public const string WithdrawalQueue = "withdrawalQueue";
 
         /// <summary>Value that a venue has traded.</summary>
         public const string Volume = "volume";

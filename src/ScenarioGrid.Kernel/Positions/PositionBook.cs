@@ -49,7 +49,7 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
         var keys = new List<string>();
         foreach (var asset in Assets)
         {
-            var key = string.Concat(asset.Name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
+            var key = ToMeasureKey(asset.Name);
             while (keys.Contains(key, StringComparer.OrdinalIgnoreCase))
             {
                 key += '_';
@@ -60,6 +60,10 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
 
         return keys;
     }
+
+    /// <summary>Returns the name of an asset with every character that a key cannot contain replaced.</summary>
+    public static string ToMeasureKey(string name) =>
+        string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
 
     /// <summary>Returns the assets' prices at the time of the book, in dollars per token.</summary>
     public double[] GetPrices() => [.. Assets.Select(asset => asset.Price)];

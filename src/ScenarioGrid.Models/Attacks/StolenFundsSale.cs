@@ -131,10 +131,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public Lane<Usd> BackingStolen { get; } = Lane.Input<Usd>("market/bridge.stolen?", fallback: 0);
 
     /// <summary>True backing of the bridge that backs the token, or 1 if no bridge backs it.</summary>
-    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("market/bridge.backing?", fallback: 1);
-
-    /// <summary>Its publicly known backing. A rollup publishes only this one, because it hides no theft.</summary>
-    public Lane<Fraction> KnownBacking { get; } = Lane.Input<Fraction>("market/bridge.knownBacking?", fallback: 1);
+    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("market/bridge.heldShare", fallback: 1);
 
     /// <summary>Share of par that the bridge's shortfall leaves to a token.</summary>
     public Lane<Fraction> DilutedBacking { get; } = Lane.Input<Fraction>("market.dilutedBacking?", fallback: 1);
@@ -378,7 +375,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
 
         var isRobbed = BackingStolen[i] > BackingStolenBefore[i];
         BackingStolenBefore[i] = BackingStolen[i];
-        var left = Vec.Min(BridgeBacking[i], KnownBacking[i]);
+        var left = BridgeBacking[i];
         EmptiedShare[i] = Vec.Select(isRobbed, 1 - Theft.GetContainment(left), EmptiedShare[i]);
 
         // Losses from a crash or a wrong oracle are no part of the theft, so they do not relieve the holders.

@@ -191,6 +191,9 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     /// <summary>True while the chain and at least one venue are up.</summary>
     public FlagLane IsUp { get; } = FlagLane.Output(true);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>Largest share of the output lost relative to the optimal split of the same amount.</summary>
     [Bounds(0, 1)] [DefinedWhen(nameof(Executed))]
     public Lane<Fraction> Regret { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
@@ -621,7 +624,15 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         split.ApplySlippageLimit(limit);
     }
 
-    private void PublishQuote(int i, bool hasLadders) => IsUp[i] = !MergedVenues.Publish(i, hasLadders) & ChainIsUp[i];
+    private void PublishQuote(int i, bool hasLadders)
+    {
+        IsUp[i] = !MergedVenues.Publish(i, hasLadders) & ChainIsUp[i];
+        Condition.IsOperating[i] = IsUp[i];
+        if (Condition.ServiceDepth.IsRead)
+        {
+            Condition.ServiceDepth[i] = MergedVenues.InputWithin(i, isSell: true, move: 0.01) * MergedVenues.Spot[i];
+        }
+    }
 
     private void Publish(in Tick tick, int i)
     {

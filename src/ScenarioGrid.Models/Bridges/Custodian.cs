@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Routing;
+
 namespace ScenarioGrid.Models.Bridges;
 
 /// <summary>
@@ -24,8 +26,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// remaining funds are distributed.
 /// </para>
 /// <para>
-/// The custodian is assumed to omit the largest accounts, whose owners verify as often as others. There are no deposits
-/// or withdrawals. A price recovery closes the shortfall without detection.
+/// The custodian is assumed to omit the largest accounts, whose owners verify as often as others. Deposits are assumed
+/// to replace withdrawals. A price recovery closes the shortfall without detection.
 /// </para>
 /// <para>
 /// Sources: Ji and Chalkias, "Generalized proof of liabilities" (2021); FTX, November 2022. The equations are derived
@@ -89,6 +91,12 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         /// <summary>Leaks per year that reveal a shortfall without a proof (assumed, not calibrated).</summary>
         [Bounds(0, 1000)] public Quantity<PerYear> LeakRate { get; init; } = new(0.5);
     }
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
+    /// <summary>Redemptions of other instances, which it pays at once and at the known backing.</summary>
+    public Senders Senders { get; } = new(p.Liabilities, initialBacking: 1);
 
     /// <summary>The claim on an insurer for the customers' loss.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
@@ -180,5 +188,8 @@ public sealed class Custodian(Custodian.Parameters p) : Component
         InsuranceCover.ErasedShortfall[i] = tick.IsLast ? PeakShortfall[i] - ReserveShortfall[i] : 0;
         Backing[i] = 1 - Vec.Min(ReserveShortfall[i] / p.Liabilities, 1);
         KnownBacking[i] = 1 - Vec.Min(Lost[i] / p.Liabilities, 1);
+        Condition.HeldShare[i] = Backing[i];
+        var sent = Senders.Admit(i, room: double.PositiveInfinity);
+        Senders.Release(i, sent, (sent, 0), payoutRatio: KnownBacking[i], transitTime: 0);
     }
 }

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Parts.Services;
+using ScenarioGrid.Models.Parts.Routing;
 
 namespace ScenarioGrid.Models.Bridges;
 
@@ -128,11 +128,11 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     /// <summary>Expected number of random double spends, given the pause after each.</summary>
     public RepeatedThefts RepeatedThefts { get; } = new(Closure.GetSeconds(p.PauseTime));
 
-    /// <summary>The pause after a theft, which may be permanent.</summary>
-    public Closure Closure { get; } = new(p.PauseTime);
-
     /// <summary>Delays of deposits, and their cost. The mean queue of a tick includes half of each new one.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, 0.5 * p.DepositSize);
+
+    /// <summary>The waits of all requests, weighted by their value.</summary>
+    public MeanWait MeanWait { get; } = new();
 
     /// <summary>The claim on an insurer for reversed deposits.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
@@ -220,8 +220,9 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
     /// <summary>Time until a deposit is credited.</summary>
-    [DisplayName("time until a deposit is credited")] [MeanOver(nameof(Deposits))]
+    [DisplayName("time until a deposit is credited")]
     [CensoredWhen(Closure.Flag)]
+    [MeanOver(MeanWait.Weight, Total = MeanWait.Total)]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Capital cost of deposits that are queued or await confirmation.</summary>
@@ -234,8 +235,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     [Loss] [DisplayName("value lost to double spends")] [Bounds(0)]
     public Lane<Usd> Stolen { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>True in the tick of a double spend.</summary>
     public FlagLane IsDraining { get; } = FlagLane.Output();
@@ -263,8 +264,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         ExpectedLoss[i] += scenarioLoss;
         DrawTheft(tick, i, Vec.Where(RandomPauseRemaining[i] <= 0, theftsPerSecond));
         InsuranceCover.Claim(i, Stolen[i] + ReorgLoss[i]);
-        OperatingStatus.IsOperating[i] = isOpen & ChainIsUp[i] & (RandomPauseRemaining[i] <= 0);
-        Credit(tick, i, OperatingStatus.IsOperating[i]);
+        Condition.IsOperating[i] = isOpen & ChainIsUp[i] & (RandomPauseRemaining[i] <= 0);
+        Credit(tick, i, Condition.IsOperating[i]);
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         RandomPauseRemaining[i] = Vec.Max(RandomPauseRemaining[i] - tick.Seconds, 0);
     }
@@ -280,7 +281,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         IsDraining[i] |= succeeds;
         IsExploited[i] |= succeeds;
         Stolen[i] += Vec.Where(succeeds, p.DepositLimit);
-        RandomPauseRemaining[i] = Closure.Pause(i, succeeds, RandomPauseRemaining[i]);
+        RandomPauseRemaining[i] = Condition.Pause(p.PauseTime, succeeds, RandomPauseRemaining[i], i);
     }
 
     private void Credit(in Tick tick, int i, Mask isOpen)
@@ -307,6 +308,8 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         };
         var waits = Waits.Step(tick, i, new Waits.Demand(deposited, deposited, Queue[i]), service);
         Delay[i] = waits.Delay;
+        Condition.ServiceDelay[i] = waits.Delay;
+        MeanWait.Record(tick, i, deposited, waits.Foreseen, waits.HeldUp, waits.Delay);
         WaitingCost[i] = waits.Cost;
     }
 
@@ -325,7 +328,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         IsDraining[i] = stolen > 0;
         IsExploited[i] |= IsDraining[i];
         Stolen[i] += stolen;
-        PauseRemaining[i] = Closure.Pause(i, stolen > 0, PauseRemaining[i]);
+        PauseRemaining[i] = Condition.Pause(p.PauseTime, stolen > 0, PauseRemaining[i], i);
 
         var isUndetected = tick.Uniform(NoticeDraw, i) < UndetectedProbability(i);
         var isMissed = isDeep & (Prize[i] > 0) & (DoubleSpent[i] <= 0) & isUndetected;

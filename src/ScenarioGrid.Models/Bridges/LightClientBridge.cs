@@ -89,6 +89,12 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <summary>Forged proofs, and the council that can freeze them.</summary>
     public ForgedProofs ForgedProofs { get; } = new(p.Forgeries);
 
+    /// <summary>True while the provers can deliver proofs.</summary>
+    public FlagLane ProverIsOperating { get; } = FlagLane.Input("prover.isOperating", fallback: true);
+
+    /// <summary>Time to prove a header when the provers last operated.</summary>
+    public Lane<Second> UsualProvingTime { get; } = Lane.State<Second>();
+
     /// <summary>Theft through bugs and upgrades, and the total stolen.</summary>
     public Theft Theft { get; } = new(p.Detection, p.Escrow.Owner);
 
@@ -148,9 +154,12 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         Theft.StolenFunds.Add(i, stolen);
         Escrow.ScenarioLoss[i] += Vec.Where(corrupted & IsBribed[i], stolen);
 
+        // The queue counts the length of a stoppage of the provers, so the proving time must not count it again.
         var provingTime = ForgedProofs.RollupTrustAssumptions.ProvingTime[i];
-        var verificationTime = 0.5 * p.HeaderInterval + provingTime + p.Forgeries.ExecutionDelay;
-        Escrow.Transfer(tick, i, ArrivalDraw, !ForgedProofs.IsFrozen[i] & Escrow.Hosting.IsUp(i), verificationTime);
+        UsualProvingTime[i] = Vec.Select(ProverIsOperating[i], provingTime, UsualProvingTime[i]);
+        var verificationTime = 0.5 * p.HeaderInterval + UsualProvingTime[i] + p.Forgeries.ExecutionDelay;
+        var isVerified = !ForgedProofs.IsFrozen[i] & ProverIsOperating[i];
+        Escrow.Transfer(tick, i, ArrivalDraw, isVerified & Escrow.Hosting.IsUp(i), verificationTime);
 
         // The slowest transfer has just missed a header.
         Escrow.DelayMax[i] += 0.5 * p.HeaderInterval;

@@ -1,7 +1,7 @@
 using ScenarioGrid.Models.Bridges.Parts;
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Parts.Services;
+using ScenarioGrid.Models.Parts.Routing;
 
 namespace ScenarioGrid.Models.Bridges;
 
@@ -16,7 +16,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// the share k of them is still in transit at its end.
 /// </para>
 /// <code>
-/// due      = queue + outflow h exp(burst Z - burst^2 / 2) + value that a rebalancer or a treasury sends
+/// due      = queue + outflow h exp(burst Z - burst^2 / 2) + value that other instances send
 /// k        = (1 - exp(-h / s)) s / h                         1 while no block becomes final
 /// settled  = in transit k h / s + paid (1 - k)               0 while no block becomes final
 /// paid     = min(due, (liquid + settled) / (1 - fee))        0 while paused, or while no deposit is confirmed
@@ -110,20 +110,23 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
-    /// <summary>The pause after a theft, which may be permanent.</summary>
-    public Closure Closure { get; } = new(p.PauseTime);
-
     /// <summary>Transfers of other instances.</summary>
-    public Senders Senders { get; } = new();
+    public Senders Senders { get; } = new(initialClaims: 0, initialBacking: 1);
 
     /// <summary>Delays of transfers, and their cost.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, ownValue: 0);
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>The waits of all requests, weighted by their value.</summary>
+    public MeanWait MeanWait { get; } = new();
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>Funds lost to settlement failures.</summary>
     public StolenFunds StolenFunds { get; } = new();
+
+    /// <summary>Thefts from the source chain, which take the same share of the deposits in transit.</summary>
+    public InheritedLoss InheritedLoss { get; } = new("chain");
 
     /// <summary>The claim on an insurer for the providers' losses.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
@@ -161,8 +164,9 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
-    /// <summary>Time until a transfer is paid out, including confirmations, stoppages and queueing.</summary>
+    /// <summary>Mean time until a dollar is paid out, including confirmations, stoppages and queueing.</summary>
     [CensoredWhen(Closure.Flag)]
+    [MeanOver(MeanWait.Weight, Total = MeanWait.Total)]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest delay of a transfer, including the foreseeable wait beyond the horizon.</summary>
@@ -205,7 +209,7 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
     {
         var isSettling = Confirmations.Observe(i, ChainIsUp[i]);
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i) & ChainIsUp[i] & !Confirmations.IsStalled(i);
-        OperatingStatus.IsOperating[i] = isOpen;
+        Condition.IsOperating[i] = isOpen;
         var sent = Senders.Admit(i, room: double.PositiveInfinity);
         var demand = p.Outflow * Vec.Max(OutflowMultiple[i], 0) * DrawDemandSeconds(tick, i) + sent;
         var due = Queue[i] + demand;
@@ -221,7 +225,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
 
         var inTransit = Vec.Max(InTransit[i] + paid - settled, 0);
         var fails = tick.Uniform(FailureDraw, i) < _failureProbability;
-        var lost = Vec.Where(fails, inTransit);
+        var lostAtSource = InheritedLoss.Step(i) * inTransit;
+        var lost = Vec.Select(fails, inTransit, lostAtSource);
         InTransit[i] = inTransit - lost;
         StolenFunds.Add(i, lost);
         var left = Vec.Max(Liquid[i] + settled - paid * (1 - p.Fee), 0);
@@ -233,8 +238,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         Outgoing[i] = paid * (1 - p.Fee) + lost + reorgLoss;
         PublishWaits(tick, i, demand, isOpen, isSettling);
         Senders.Release(i, sent, (demand, Queue[i]), payoutRatio: 1 - p.Fee, Confirmations.GetUsualTime(i));
-        PauseRemaining[i] = Closure.Pause(i, fails, Vec.Max(PauseRemaining[i] - tick.Seconds, 0));
-        ExpectedLoss[i] = inTransit * _failureProbability + reorgLoss;
+        PauseRemaining[i] = Condition.Pause(p.PauseTime, fails, Vec.Max(PauseRemaining[i] - tick.Seconds, 0), i);
+        ExpectedLoss[i] = inTransit * _failureProbability + reorgLoss + lostAtSource;
         RunningCost[i] = (Liquid[i] + InTransit[i]) * (p.CapitalCost * tick.Years);
     }
 
@@ -251,6 +256,8 @@ public sealed class LiquidityNetworkBridge(LiquidityNetworkBridge.Parameters p) 
         var hold = Confirmations.GetHold(tick, i, service.IsStopped, requested);
         var waits = Waits.Step(tick, i, new Waits.Demand(requested, requested, Queue[i]), service, hold);
         Delay[i] = waits.Delay;
+        Condition.ServiceDelay[i] = waits.Delay;
+        MeanWait.Record(tick, i, requested, waits.Foreseen, waits.HeldUp, waits.Delay);
         DelayMax[i] = waits.LongestDelay;
         LivenessCost[i] += waits.Cost;
     }

@@ -94,7 +94,7 @@ public enum BidRule
     "slot", "gasLimit", "referenceBaseFee", "tipMedian", "volatilityCoupling", "demandDeviation", "elasticity",
     "feeDenominator", "participation", "finalityEpochs")]
 [MainMeasures("gasPriceMax", "delay", "finalityDelay", "downtime")]
-public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component
+public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Component, IDepthProvider
 {
     private const double MinVotes = 2.0 / 3;
     private const double GweiPerToken = 1e9;
@@ -219,7 +219,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     }
 
     /// <summary>Ports that protocols on the chain read.</summary>
-    public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Max, p.GasLimit);
 
     /// <summary>Gas limit of a block, which no transaction can exceed.</summary>
     public Lane<Gas> BlockGasLimit { get; } = Lane.Output<Gas>(p.GasLimit);
@@ -268,9 +268,6 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     /// <summary>Time for which participation has been sufficient without interruption.</summary>
     public Lane<Second> QuorumTime { get; } = Lane.State<Second>();
 
-    /// <summary>Seconds by which the last final epoch is older than usual.</summary>
-    [Bounds(0)] public Lane<Second> StallTime { get; } = Lane.Output<Second>();
-
     /// <summary>Fee of blob gas.</summary>
     [Bounds(0)] public Lane<Gwei> BlobFee { get; } = Lane.Output<Gwei>(1e-9);
 
@@ -286,6 +283,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     private double EpochSeconds => p.EpochSlots * p.Gas.Slot;
 
     private bool IsFirstPrice => p.Auction == BlockAuction.FirstPrice;
+
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => ChainPorts.PublishClaims(i);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -354,6 +354,7 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
         ChainPorts.StaticInclusion[i] = Vec.Where(up, ChainPorts.StaticInclusion[i]);
         ChainPorts.PublishDelay(i, up, p.Gas.Slot);
         Finalise(i, up & (online * (1 - p.AttackerShare) >= MinVotes), tick.Seconds);
+        ChainPorts.PublishCondition(i);
     }
 
     /// <summary>
@@ -389,9 +390,9 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     {
         Vec needed = p.FinalityEpochs * EpochSeconds;
         var quorumTime = Vec.Where(hasQuorum, Vec.Min(QuorumTime[i] + seconds, needed));
-        var stallTime = Vec.Select(quorumTime >= needed, 0, StallTime[i] + seconds);
+        var stallTime = Vec.Select(quorumTime >= needed, 0, ChainPorts.StallTime[i] + seconds);
         QuorumTime[i] = quorumTime;
-        StallTime[i] = stallTime;
+        ChainPorts.StallTime[i] = stallTime;
         IsStalled[i] = stallTime > 0;
         ChainPorts.FinalityDelay[i] = needed + 0.5 * EpochSeconds + stallTime;
         Reorgs.UnfinalisedBlocks[i] = ChainPorts.FinalityDelay[i] * (1 / p.Gas.Slot);

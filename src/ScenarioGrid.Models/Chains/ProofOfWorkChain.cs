@@ -55,7 +55,7 @@ namespace ScenarioGrid.Models.Chains;
     "blockTime", "subsidy", "rentableHash", "maxReorgProbability", "blockSize", "referenceFee", "networkDelay",
     "hashElasticity", "accidentRate", "accidentDepth")]
 [MainMeasures("finalityDelay", "hashPower", "delay", "gasPriceMax")]
-public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
+public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component, IDepthProvider
 {
     private const int DemandDraw = 0;
     private const int AdjustmentBlocks = 2016;
@@ -155,7 +155,10 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
     }
 
     /// <summary>Ports that protocols on the chain read.</summary>
-    public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Max, p.BlockSize);
+
+    /// <summary>Gas limit of a block, which no transaction can exceed.</summary>
+    public Lane<Gas> BlockGasLimit { get; } = Lane.Output<Gas>(p.BlockSize);
 
     /// <summary>Reorgs of the chain.</summary>
     public Reorgs Reorgs { get; } = new(p.Reorgs);
@@ -186,6 +189,9 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
 
     /// <inheritdoc/>
     public override double? BlockSeconds => p.BlockTime;
+
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => ChainPorts.PublishClaims(i);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -219,6 +225,7 @@ public sealed class ProofOfWorkChain(ProofOfWorkChain.Parameters p) : Component
         PublishDelays(i, blockRate);
         ChainPorts.PublishDelay(i, up, ChainPorts.BlockInterval[i]);
         AdjustDifficulty(i, tick.Seconds);
+        ChainPorts.PublishCondition(i);
     }
 
     /// <summary>

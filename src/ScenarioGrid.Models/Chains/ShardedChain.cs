@@ -59,7 +59,7 @@ namespace ScenarioGrid.Models.Chains;
     "shards", "assignment", "load", "apps", "crossAppShare", "zipfExponent", "gasLimit", "slot", "threshold",
     "migrationDelay")]
 [MainMeasures("throughput", "imbalance", "crossShardDelay", "gasPriceMax")]
-public sealed class ShardedChain(ShardedChain.Parameters p) : Component
+public sealed class ShardedChain(ShardedChain.Parameters p) : Component, IDepthProvider
 {
     private const int HotDraw = 1;
 
@@ -177,7 +177,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     }
 
     /// <summary>Ports that protocols on the chain read.</summary>
-    public ChainPorts ChainPorts { get; } = new(Aggregation.Max);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Max, p.GasLimit);
 
     /// <summary>Gas limit of a block, which no transaction can exceed.</summary>
     public Lane<Gas> BlockGasLimit { get; } = Lane.Output<Gas>(p.GasLimit);
@@ -241,6 +241,9 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [new(5 * p.Gas.Slot, "messages time out at the mean congestion of a tick") { AppliesOnlyUnderStress = true }];
+
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => ChainPorts.PublishClaims(i);
 
     protected override void Start(in Tick tick, int i)
     {
@@ -308,6 +311,7 @@ public sealed class ShardedChain(ShardedChain.Parameters p) : Component
         ChainPorts.StaticInclusion[i] = Vec.Where(offered >= ChainPorts.GasPrice[i], ChainPorts.Inclusion[i]);
         DailyMedian.Record(i, ChainPorts.GasPrice[i]);
         ShardBalancer.Balance(i, Vec.Where(up, tick.Seconds), p.Gas.Slot, hotMultiple, traffic, extremes);
+        ChainPorts.PublishCondition(i);
     }
 
     /// <summary>Returns the total demand when the hot app is at its normal level, in gas targets per slot.</summary>

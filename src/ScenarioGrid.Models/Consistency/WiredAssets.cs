@@ -54,7 +54,8 @@ internal static class WiredAssets
         return slots.SelectMany(instance.GetTargets);
     }
 
-    private static List<IWiredInstance> Reach(
+    /// <summary>Returns some instances and all those that a step leads to from them, repeatedly.</summary>
+    public static List<IWiredInstance> Reach(
         IEnumerable<IWiredInstance> start, Func<IWiredInstance, IEnumerable<IWiredInstance>> next)
     {
         var reached = start.ToList();

@@ -44,8 +44,8 @@ namespace ScenarioGrid.Models.Cryptography;
 [Component("prover-fleet", Family.Cryptography)]
 [Slot(
     "chain",
-    "Chain on which the verification of proofs pays for gas. That gas adds to the chain's demand. A halt or "
-    + "congestion does not delay the provers, and reaches a rollup or a bridge only through its own chain.")]
+    "Chain on which the verification of proofs pays for gas. That gas adds to the chain's demand. While it is "
+    + "halted, the withdrawals of a rollup or a bridge that uses these provers wait. Congestion does not delay them.")]
 [DefiningMechanism("the proof system", "proofs")]
 [MainParameters(
     "proofs", "provers", "batchInterval", "secondProof", "proverSpeed", "proverCost", "parallelShare", "breakRate",
@@ -102,6 +102,12 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
 
     /// <summary>Price of gas on the chain that verifies.</summary>
     public GasCost Gas { get; } = new();
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
+    /// <summary>True while the chain that verifies the proofs produces blocks.</summary>
+    public FlagLane ChainIsOperating { get; } = FlagLane.Input("chain.isOperating", fallback: true);
 
     /// <summary>Gas that rollups executed in the last tick.</summary>
     public Lane<Gas> Work { get; } = Lane.Inbox<Gas>();
@@ -193,6 +199,8 @@ public sealed class ProverFleet(ProverFleet.Parameters p) : Component
         IsDisrupted[i] = (ServersDown[i] > 0) | (IsDisrupted[i] & (Backlog[i] > 0));
         Latency[i] = p.BatchInterval + Vec.Max(TimeToProof(i, load), Vec.Where(IsDisrupted[i], ProofAge[i]));
 
+        Condition.IsOperating[i] = ChainIsOperating[i] & (online > 0);
+        Condition.ServiceDelay[i] = Latency[i];
         GasUsed[i] = provenBatches * (_first.Gas + _second.Gas);
         ProvingCost[i] = Gas.Compute(i, 1) * GasUsed[i] + p.ProverCost * p.Provers * tick.Seconds;
 

@@ -108,7 +108,7 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     [ExclusiveReader] public LaneList<Usd> Shortfalls { get; } = Lane.Inputs<Usd>("covered.shortfall");
 
     /// <summary>Further shortfall of each protocol had its open losses stayed at their peak.</summary>
-    public LaneList<Usd> ErasedShortfalls { get; } = Lane.Inputs<Usd>("covered.erasedShortfall?", fallback: 0);
+    public LaneList<Usd> ErasedShortfalls { get; } = Lane.Inputs<Usd>("covered.erasedShortfall");
 
     /// <summary>Price of the token that the fund holds.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);

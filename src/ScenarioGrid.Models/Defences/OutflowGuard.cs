@@ -106,16 +106,13 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
     public Lane<Usd> BridgeStolen { get; } = Lane.Input<Usd>("watched.stolen");
 
     /// <summary>Publicly known backing of the bridge.</summary>
-    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("watched.knownBacking?", fallback: 1);
+    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("watched.knownBacking", fallback: 1);
 
     /// <summary>True while the bridge is paused.</summary>
     public FlagLane BridgeIsPaused { get; } = FlagLane.Input("watched.isPaused");
 
-    /// <summary>Withdrawals that wait at a bridge.</summary>
-    public Lane<Usd> BridgeQueue { get; } = Lane.Input<Usd>("watched.queue?", fallback: 0);
-
-    /// <summary>Bills that wait at a treasury.</summary>
-    public Lane<Usd> UnpaidBills { get; } = Lane.Input<Usd>("watched.unpaid?", fallback: 0);
+    /// <summary>Withdrawals that wait at a bridge, or bills that wait at a treasury.</summary>
+    public Lane<Usd> BridgeQueue { get; } = Lane.Input<Usd>("watched.queue");
 
     /// <summary>Outflow since the last sample.</summary>
     public Lane<Usd> SampleOutflow { get; } = Lane.State<Usd>();
@@ -187,7 +184,7 @@ public sealed class OutflowGuard(OutflowGuard.Parameters p) : Component
         var stolen = BridgeStolen[i] - PreviousStolen[i];
         PreviousStolen[i] = BridgeStolen[i];
         var released = Vec.Min(Backlog[i], Vec.Max(Outgoing[i] - stolen, 0));
-        var waiting = BridgeQueue[i] + UnpaidBills[i];
+        var waiting = BridgeQueue[i];
         Backlog[i] = Vec.Select(BridgeIsPaused[i], waiting, Vec.Min(Backlog[i] - released, waiting));
         return released;
     }

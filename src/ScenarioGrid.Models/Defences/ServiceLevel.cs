@@ -6,7 +6,8 @@ namespace ScenarioGrid.Models.Defences;
 /// <remarks>
 /// <para>
 /// Each monitored instance, called a part of the system here, has a service level between 0 and 1. It is the lowest of
-/// the values for its family. Initial values are those after the first tick, unless the depth was greater before it:
+/// the values that the part states as its condition. Initial values are those after the first tick, unless the depth
+/// was greater before it:
 /// </para>
 /// <code>
 /// timeliness    = (initial delay + toleratedDelay) / delay
@@ -15,10 +16,11 @@ namespace ScenarioGrid.Models.Defences;
 /// bridges       0 while paused or stopped; backing; timeliness
 /// lenders       0 while closed, or while withdrawals are blocked; 1 - haircut
 /// exchanges     0 while closed; 1 - haircut
-/// treasuries    0 while paused, or while expenses are unpaid
+/// treasuries    0 while paused, or while expenses are unpaid; 1 - share stolen
 /// tokens        price / par; backing
 /// oracles       0 while the price is stale or wrong
-/// venues        0 while closed; depth / (depthNeeded * initial depth)
+/// venues        0 while closed; depth / (depthNeeded * initial depth), also for a router or a route
+/// hosts         0 while down or compromised
 /// services      share of requests answered; timeliness
 /// </code>
 /// <para>
@@ -81,50 +83,26 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         [Bounds(0, 1)] public Quantity<Fraction> Failure { get; init; } = new(0.5);
     }
 
-    /// <summary>True while a chain produces blocks, a venue accepts orders, or a host responds.</summary>
-    public FlagLaneList IsUp { get; } = FlagLane.Inputs("parts.isUp?", fallback: true);
-
-    /// <summary>True while a protocol is neither paused nor halted, and accepts its oracles' prices.</summary>
-    public FlagLaneList IsOperating { get; } = FlagLane.Inputs("parts.isOperating?", fallback: true);
-
-    /// <summary>True while a lender's depositors cannot withdraw.</summary>
-    public FlagLaneList IsBlocked { get; } = FlagLane.Inputs("parts.withdrawalsBlocked?", fallback: false);
-
-    /// <summary>Price of a pegged token divided by par.</summary>
-    public LaneList<Number> PegRatio { get; } = Lane.Inputs<Number>("parts.pegRatio?", fallback: 1);
+    /// <summary>True while a part is neither paused nor stopped.</summary>
+    public FlagLaneList IsOperating { get; } = FlagLane.Inputs("parts.isOperating");
 
     /// <summary>True once a part has begun a pause that never ends.</summary>
-    public FlagLaneList IsClosed { get; } = FlagLane.Inputs("parts.isClosed?", fallback: false);
+    public FlagLaneList IsClosed { get; } = FlagLane.Inputs("parts.isClosed");
+
+    /// <summary>Share of its users' requests that a part can serve.</summary>
+    public LaneList<Fraction> ServedShare { get; } = Lane.Inputs<Fraction>("parts.servedShare");
+
+    /// <summary>Share of its users' claims that a part still holds.</summary>
+    public LaneList<Fraction> HeldShare { get; } = Lane.Inputs<Fraction>("parts.heldShare");
+
+    /// <summary>Time until a request made now is complete and final.</summary>
+    public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("parts.serviceDelay");
+
+    /// <summary>Value that can be sold within 1 % of the price.</summary>
+    public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.serviceDepth");
 
     /// <summary>True if any part is closed, so that the outage never ends.</summary>
     public FlagLane HasClosedPart { get; } = FlagLane.State();
-
-    /// <summary>True while the price of an oracle is up to date.</summary>
-    public FlagLaneList IsFresh { get; } = FlagLane.Inputs("parts.isFresh?", fallback: true);
-
-    /// <summary>False while the price of an oracle stays further than its falseLimit from the market.</summary>
-    public FlagLaneList IsAccurate { get; } = FlagLane.Inputs("parts.isAccurate?", fallback: true);
-
-    /// <summary>Share of requests that are answered.</summary>
-    public LaneList<Fraction> Availability { get; } = Lane.Inputs<Fraction>("parts.availability?", fallback: 1);
-
-    /// <summary>Assets held per dollar of claims.</summary>
-    public LaneList<Fraction> Backing { get; } = Lane.Inputs<Fraction>("parts.backing?", fallback: 1);
-
-    /// <summary>Share of their funds that users have lost.</summary>
-    public LaneList<Fraction> Haircut { get; } = Lane.Inputs<Fraction>("parts.haircut?", fallback: 0);
-
-    /// <summary>Time to complete a request made now.</summary>
-    public LaneList<Second> Delay { get; } = Lane.Inputs<Second>("parts.delay?", fallback: 0);
-
-    /// <summary>Additional time until a completed request is final.</summary>
-    public LaneList<Second> FinalityDelay { get; } = Lane.Inputs<Second>("parts.finalityDelay?", fallback: 0);
-
-    /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth100.</summary>
-    public LaneList<Usd> Depth100 { get; } = Lane.Inputs<Usd>("parts.depth100?", fallback: 0);
-
-    /// <summary>Value that can be sold within 1 % of the price, for venues that publish it as depth.</summary>
-    public LaneList<Usd> Depth { get; } = Lane.Inputs<Usd>("parts.depth?", fallback: 0);
 
     /// <summary>Larger of the depths of each part before and after the first tick.</summary>
     public LaneList<Usd> InitialDepth { get; } = Lane.Outputs<Usd>("parts", Aggregation.None);
@@ -192,7 +170,7 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
     {
         for (var part = 0; part < PartLevel.Count; part++)
         {
-            InitialDepth[part][i] = Depth100[part][i] + Depth[part][i];
+            InitialDepth[part][i] = Depth[part][i];
         }
     }
 
@@ -229,8 +207,8 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
 
     private Vec ComputePartLevel(in Tick tick, int part, int i)
     {
-        var depth = Depth100[part][i] + Depth[part][i];
-        var wait = Delay[part][i] + FinalityDelay[part][i];
+        var depth = Depth[part][i];
+        var wait = Delay[part][i];
         if (tick.IsFirst)
         {
             InitialDepth[part][i] = Vec.Max(InitialDepth[part][i], depth);
@@ -238,12 +216,9 @@ public sealed class ServiceLevel(ServiceLevel.Parameters p) : Component
         }
 
         var needed = p.DepthNeeded * InitialDepth[part][i];
-        var hasGoodPrice = IsFresh[part][i] & IsAccurate[part][i];
-        var isServing = IsUp[part][i] & IsOperating[part][i] & !IsBlocked[part][i];
-        var availability = Vec.Min((isServing & hasGoodPrice).ToIndicator(), Availability[part][i]);
-        var solvency = Vec.Min(Vec.Min(Backing[part][i], PegRatio[part][i]), 1 - Haircut[part][i]);
+        var availability = Vec.Where(IsOperating[part][i], ServedShare[part][i]);
         var liquidity = Vec.Select(depth < needed, depth / needed, 1);
         var timeliness = Vec.Min((InitialDelay[part][i] + p.ToleratedDelay) / Vec.Max(wait, 1), 1);
-        return Vec.Clamp(Vec.Min(Vec.Min(availability, solvency), Vec.Min(liquidity, timeliness)), 0, 1);
+        return Vec.Clamp(Vec.Min(Vec.Min(availability, HeldShare[part][i]), Vec.Min(liquidity, timeliness)), 0, 1);
     }
 }

@@ -1,6 +1,5 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
-using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Governance;
 
@@ -91,14 +90,17 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Rate limits on outgoing value.</summary>
     public OutflowLimit OutflowLimit { get; } = new(p.Limits);
 
-    /// <summary>The pause after a theft, which may be permanent.</summary>
-    public Closure Closure { get; } = new(p.PauseTime);
-
     /// <summary>Theft with compromised keys.</summary>
     public Theft Theft { get; } = new(p.Theft, p.Owner);
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Share of the funds that is left after the thefts that have been detected.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1);
+
+    /// <summary>Payments that wait, published for a guard.</summary>
+    [Bounds(0)] public Lane<Usd> Queue { get; } = Lane.Output<Usd>();
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>The claim on an insurer for the value stolen.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
@@ -173,13 +175,13 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
         var isOpen = (PauseRemaining[i] <= 0) & !Halted.IsOn(i);
         IsPaused[i] = !isOpen;
-        OperatingStatus.IsOperating[i] = isOpen;
+        Condition.IsOperating[i] = isOpen;
         PauseRemaining[i] = Vec.Max(PauseRemaining[i] - tick.Seconds, 0);
         var target = new Theft.Target(Funds[i], OutflowLimit, isOpen, Halted.IsOn(i));
         var theft = Theft.Step(tick, i, LostQuorum.GetIntrusion(tick, i, Funds[i]), target);
         Outgoing[i] = theft.Stolen;
         InsuranceCover.Claim(i, Theft.StolenFunds.Stolen[i]);
-        PauseRemaining[i] = Closure.Pause(i, theft.IsStopped, PauseRemaining[i]);
+        PauseRemaining[i] = Condition.Pause(p.PauseTime, theft.IsStopped, PauseRemaining[i], i);
         KeyHolders.RenewAll(i, theft.IsStopped);
 
         Unpaid[i] += p.Spending * tick.Seconds;
@@ -200,6 +202,10 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
     private void Publish(in Tick tick, int i)
     {
+        var stolen = Theft.StolenFunds.Stolen[i];
+        Condition.HeldShare[i] = Vec.Select(stolen > 0, Funds[i] / (Funds[i] + stolen), 1);
+        KnownBacking[i] = Vec.Select(Theft.IsDraining[i], KnownBacking[i], Condition.HeldShare[i]);
+        Queue[i] = Unpaid[i];
         var freeFunds = Vec.Max(Funds[i] - Unpaid[i], 0);
         Runway[i] = Vec.Min(freeFunds / Math.Max(p.Spending, 1e-9), 10 * Tick.SecondsPerYear);
         var upgradeLoss = Theft.UpgradeOwner.CaptureRate[i] * Funds[i];

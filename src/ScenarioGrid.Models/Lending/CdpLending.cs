@@ -238,22 +238,22 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPa
 
         /// <summary>Borrow rate at utilisation 0 (Aave v3 rateStrategyStableTwo: 0).</summary>
         [Sourced("Aave v3")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateBase)]
         [Bounds(0, 1)] public Quantity<PerYear> RateBase { get; init; } = new(0);
 
         /// <summary>Utilisation above which the borrow rate rises steeply (rateStrategyStableTwo: 80 %).</summary>
         [Sourced("Aave v3 rateStrategyStableTwo")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateKink)]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> RateKink { get; init; } = new(0.8);
 
         /// <summary>Increase in the borrow rate from utilisation 0 to the kink (rateStrategyStableTwo: 4 %).</summary>
         [Sourced("Aave v3 rateStrategyStableTwo")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateSlope)]
         [Bounds(0, 2)] public Quantity<PerYear> RateSlope { get; init; } = new(0.04);
 
         /// <summary>Increase in the borrow rate from the kink to utilisation 1 (rateStrategyStableTwo: 75 %).</summary>
         [Sourced("Aave v3 rateStrategyStableTwo")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateSlopeHigh)]
         [Bounds(0, 10)] public Quantity<PerYear> RateSlopeHigh { get; init; } = new(0.75);
 
         /// <summary>
@@ -273,6 +273,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPa
         {
             BookThreshold = BookThreshold.IsNone ? LiquidationThreshold : BookThreshold,
             KeeperPriority = KeeperPriority,
+            StartsAtKink = Depositors.FillToKink,
             ReserveFactor = ReserveFactor,
             BadDebt = RuleSets.GetBadDebtRule(Rules),
             HasProtocolFee = Rules != LendingRules.MorphoBlue,
@@ -477,8 +478,11 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPa
         Loans.GetNewlyLiquidatable(((CdpLending)current).Loans);
 
     /// <inheritdoc/>
-    public void ClaimDepth(in Tick tick, int i) =>
+    public void ClaimDepth(in Tick tick, int i)
+    {
         Loans.ClaimDepth(tick, Loans.GetLiquidatableCollateral(i), auctioned: 0, i);
+        Loans.ClaimBlockSpace(tick, recoveryRatio: 0, i);
+    }
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
@@ -565,7 +569,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPa
         // They stop after the round that makes the position healthy. Closing some accounts does not heal the others.
         var closesAccounts = (closeFactor >= 1) & !exhaustsCollateral & (position.Debt > position.Size)
             & !Loans.IsSingleAccount(position) & Loans.IsCohort(position);
-        var blockShare = _p.Loans.Liquidators.LiquidationsPerBlock * sharePerPosition;
+        var blockShare = context.RoundCapacity * sharePerPosition;
         var roundCapacity = Vec.Min(keepers.GetRoundCapital(i) / maxRepayment, blockShare);
         var firstSellable = budget.FirstBids.GetSellable(context.Price, netBonusFactor);
         var roundShare = Vec.Min(Vec.Max(firstSellable, sellable / context.Rounds.Count) / offered, roundCapacity);

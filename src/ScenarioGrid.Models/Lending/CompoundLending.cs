@@ -126,22 +126,22 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
 
         /// <summary>Borrow rate at utilisation 0 (1.5 %).</summary>
         [Sourced("Compound v3")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateBase)]
         [Bounds(0, 1)] public Quantity<PerYear> BorrowBase { get; init; } = new(0.015);
 
         /// <summary>Utilisation above which the borrow rate rises steeply (80 %).</summary>
         [Sourced("Compound v3")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateKink)]
         [Bounds(0.05, 0.99)] public Quantity<Fraction> BorrowKink { get; init; } = new(0.8);
 
         /// <summary>Rise of the borrow rate per unit of utilisation below the kink (3.5 %).</summary>
         [Sourced("Compound v3")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateSlope)]
         [Bounds(0, 2)] public Quantity<PerYear> BorrowLow { get; init; } = new(0.035);
 
         /// <summary>Rise of the borrow rate per unit of utilisation above the kink (25 %).</summary>
         [Sourced("Compound v3")]
-        [RiskTerm(Looser.Neutral)]
+        [RiskTerm(Looser.Neutral, BookTerm.RateSlopeHigh)]
         [Bounds(0, 20)] public Quantity<PerYear> BorrowHigh { get; init; } = new(0.25);
 
         /// <summary>Utilisation above which the supply rate rises steeply (80 %).</summary>
@@ -173,6 +173,7 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
         {
             BookThreshold = BookThreshold.IsNone ? LiquidationThreshold : BookThreshold,
             KeeperPriority = KeeperPriority,
+            StartsAtKink = Depositors.FillToKink,
             Supply = RateCurve.Comet(0, SupplyKink, SupplyLow, SupplyHigh),
         };
 
@@ -330,6 +331,7 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
     {
         var onSale = Vec.Where(GetReserves(i) * Loans.DebtUnitPrice(i) < _p.TargetReserves, Inventory[i]);
         Loans.ClaimDepth(tick, onSale + Loans.GetLiquidatableCollateral(i), auctioned: 0, i);
+        Loans.ClaimBlockSpace(tick, recoveryRatio: 0, i);
     }
 
     /// <inheritdoc/>

@@ -327,7 +327,11 @@ public sealed class LiquityLending(LiquityLending.Parameters p)
     }
 
     /// <inheritdoc/>
-    public void ClaimDepth(in Tick tick, int i) => Loans.ClaimDepth(tick, offered: 0, auctioned: 0, i);
+    public void ClaimDepth(in Tick tick, int i)
+    {
+        Loans.ClaimDepth(tick, offered: 0, auctioned: 0, i);
+        Loans.ClaimBlockSpace(tick, GetRecoveryRatio(i), i);
+    }
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
@@ -405,7 +409,7 @@ public sealed class LiquityLending(LiquityLending.Parameters p)
             var rounds = RoundPasses.GetRounds(pass, remaining);
             var context = start;
             context.CanAct &= isActive;
-            context.RemainingBlockCapacity = rounds * p.Loans.Liquidators.LiquidationsPerBlock;
+            context.RemainingBlockCapacity = rounds * context.RoundCapacity;
             var late = Loans.LateLiquidations[i];
             var ordered = Loans.Liquidators.Sales.Order[i];
             LiquidatePositions(ref context, i);

@@ -184,6 +184,7 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
         // The last tick also forecasts the sale of the backlog.
         var auctioned = tick.IsLast ? GetBacklog(i).Tokens : Auctions.GetTokensOnSale(tick, Loans, i);
         Loans.ClaimDepth(tick, offered: 0, Vec.Where(auctioned > 0, auctioned), i);
+        Loans.ClaimBlockSpace(tick, recoveryRatio: 0, i);
     }
 
     /// <inheritdoc/>

@@ -171,7 +171,7 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
         }
 
         var factors = MultiAssetLoans.PriceFactors;
-        var blockShare = _p.Loans.Liquidators.LiquidationsPerBlock / call.Transactions;
+        var blockShare = scan.RoundCapacity / call.Transactions;
         var roundShare = Vec.Min(
             factors.FindRoundShare(call.Offer, call.Cost, spansRounds, i),
             Vec.Min(scan.RoundCapital / call.Payment, blockShare));

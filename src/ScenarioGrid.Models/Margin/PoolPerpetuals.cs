@@ -2,7 +2,6 @@ using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
-using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Margin;
 
@@ -23,16 +22,18 @@ namespace ScenarioGrid.Models.Margin;
 /// long profit   = max(q * P - C, -C / leverage)
 /// short profit  = max(C - q * P, -C / leverage)
 /// arbitrage     = min(informedVolume * dt, n * min(openInterestCap, reserveFactor * pool) - A)
-///                 * max(|M / P - 1| - 2 * tradeFee, 0)
+///                 * max(|M / P - 1| - 2 * tradeFee, 0) + change in the value of A at M
 /// n             = (move of P in the tick / (M - P))^2, at least 1 and at most one per block
 /// fees          = tradeFee * (opened + closed) + borrowFee * q * P * dt
+/// bad debt      = traders' losses beyond their margin, at liquidation or at M at the end of the run
 /// next pool     = pool + fees - profits paid - arbitrage - manipulators' profit
 /// </code>
 /// <para>
 /// Without a file of positions, each side starts with its mean demand of one holdingTime, as far as the caps allow.
 /// Arbitrageurs hold positions of A dollars until the oracle catches up. They close the same share of them as P has
 /// covered of its distance from M, and all of them when the two prices cross. In a long tick they do so n times,
-/// which is the number of random steps of that distance that make up the oracle's move.
+/// which is the number of random steps of that distance that make up the oracle's move. Their positions are valued at M
+/// in every tick, so a gradual move under a frozen oracle costs as much as a jump.
 /// </para>
 /// <para>If the pool cannot pay all claims in a tick, it pays them pro rata. The remainder counts as unpaid.</para>
 /// <para>
@@ -77,7 +78,7 @@ namespace ScenarioGrid.Models.Margin;
 [MainParameters(
     "pool", "openInterestCap", "tradeFee", "leverage", "maintenanceMargin", "reserveFactor", "borrowFee", "volume",
     "informedVolume", "maxPriceAge")]
-[MainMeasures("providerLoss", "latencyArbitrageLoss", "fees", "liquidated")]
+[MainMeasures("providerLoss", "badDebt", "latencyArbitrageLoss", "fees", "liquidated")]
 public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPositionHolder
 {
     private const string FillKey = "fillCaps";
@@ -151,8 +152,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         [DelaysLosses(Multiple = 3)]
         [Bounds(60, 31_536_000)] public Quantity<Second> HoldingTime { get; init; } = new(43_200);
 
-        /// <summary>Value of a position divided by its margin.</summary>
-        [Bounds(1, 100)] public Quantity<Number> Leverage { get; init; } = new(10);
+        /// <summary>Value of a position divided by its margin. Some exchanges offer more than 1,000.</summary>
+        [Bounds(1, 2000)] public Quantity<Number> Leverage { get; init; } = new(10);
 
         /// <summary>
         /// Volume traded by latency arbitrageurs, who see the market price before the oracle does, whenever it is
@@ -234,8 +235,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     public Valuation Valuation { get; } = new("market.price");
 
@@ -272,6 +273,9 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     /// <summary>Entry value of the positions that latency arbitrageurs hold.</summary>
     public Lane<Usd> ArbitragePosition { get; } = Lane.State<Usd>();
+
+    /// <summary>Size of those positions in tokens. It is negative if they are short.</summary>
+    public Lane<Token> ArbitrageSize { get; } = Lane.State<Token>();
 
     /// <summary>Profit on those positions. It is deducted from the pool, but backs them until they close.</summary>
     public Lane<Usd> OpenArbitrageProfit { get; } = Lane.State<Usd>();
@@ -326,11 +330,25 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     /// <summary>
     /// Value that the pool paid to latency arbitrageurs, who saw the market price before the oracle did, net of their
-    /// fees.
+    /// fees. It is negative if the market returned to the oracle's price at their expense.
     /// </summary>
     [BorneBy("liquidity providers", "providerLoss", "pool")] [PaidFrom("pool", "unpaid")]
     [Loss(IsRunningCost = true)] [DisplayName("loss to latency arbitrage")]
-    [Bounds(0)] public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+    public Lane<Usd> LatencyArbitrageLoss { get; } = Lane.Output<Usd>(0, Aggregation.Total);
+
+    /// <summary>
+    /// Traders' losses in excess of their margin, which the pool cannot collect. It is measured at the market price,
+    /// and includes the positions that are still open. The providerLoss is already net of it.
+    /// </summary>
+    [BorneBy("liquidity providers", "peakBadDebt")] [Peak(nameof(PeakBadDebt))] [CreditLoss]
+    [Loss] [Bounds(0)] public Lane<Usd> BadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Highest bad debt so far.</summary>
+    [BorneBy("liquidity providers", "badDebt")] [Cumulative] [CreditLoss]
+    [HasExposure] [Bounds(0)] public Lane<Usd> PeakBadDebt { get; } = Lane.Output<Usd>(0, Aggregation.Final);
+
+    /// <summary>Bad debt of the positions that have been closed.</summary>
+    public Lane<Usd> RealisedBadDebt { get; } = Lane.State<Usd>();
 
     /// <summary>Profits that the pool could not pay.</summary>
     [BorneBy("profitable traders", "linked.unpaid")] [Peak(nameof(PeakUnpaid))] [CreditLoss]
@@ -390,13 +408,14 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         PriceCheck.Update(tick, i);
         ForcedClosures.Reset(i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
-        OperatingStatus.IsOperating[i] = isOpen;
+        Condition.IsOperating[i] = isOpen;
         var demand = _volume * tick.Seconds
             * LaneMath.Exp(_burst * tick.Normal(DemandDraw, i) - 0.5 * _burst * _burst);
         var longShare = Vec.Clamp(0.5 + p.Momentum * Trend[i], 0, 1);
 
         RequestedVolume[i] = demand;
-        var (traderProfit, closingFees) = PoolPositions.Liquidate(price, marketPrice, isOpen, ForcedClosures, i);
+        var (traderProfit, closingFees) =
+            PoolPositions.Liquidate((price, marketPrice), isOpen, ForcedClosures, ref RealisedBadDebt[i], i);
         Fees[i] = closingFees + PoolPositions.ChargeFee(price, p.BorrowFee * tick.Years, i);
         Vec rejected = 0;
         for (var side = Long; side <= Short; side++)
@@ -408,6 +427,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
             PoolPositions.Liquidated[i] += liquidatedValue;
             var isHealthyAtMarket = marketEquity > p.MaintenanceMargin * liquidatedValue;
             ForcedClosures.Record(liquidatedValue, marketEquity - Vec.Max(equity, 0), isHealthyAtMarket, i);
+            RealisedBadDebt[i] += Vec.Where(hasLostMargin, Vec.Max(-marketEquity, 0));
             traderProfit += Close(i, side, price, Vec.Select(hasLostMargin, 1, Vec.Where(isOpen, _closedShare)));
             var requested = RequestedVolume[i] * (side == Long ? longShare : 1 - longShare);
             var opened = Vec.Where(isOpen, Vec.Min(requested, RemainingCapacity(i, side)));
@@ -425,13 +445,15 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         PreviousGap[i] = marketPrice - price;
     }
 
-    /// <summary>Closes and opens the latency arbitrageurs' positions, and returns the profit on the new ones.</summary>
+    /// <summary>Closes and opens the latency arbitrageurs' positions, and returns their profit in the tick.</summary>
     private Vec Arbitrage(in Tick tick, int i, Vec marketPrice, Mask isOpen)
     {
         var price = OraclePrice[i];
+        var heldProfit = ArbitrageSize[i] * (marketPrice - PreviousPrice[i]);
         var isStillLagging = (marketPrice - price) * PreviousGap[i] > 0;
         var keptShare = Vec.Where(isStillLagging, Vec.Clamp((PreviousPrice[i] - price) / PreviousGap[i], 0, 1));
         ArbitragePosition[i] *= keptShare;
+        ArbitrageSize[i] *= keptShare;
         OpenArbitrageProfit[i] *= keptShare;
 
         var profitRate = Vec.Max(Vec.Abs(marketPrice / price - 1) - 2 * p.TradeFee, 0);
@@ -442,7 +464,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var turnover = room + limit * Vec.Max(roundTrips - 1, 0);
         var opened = Vec.Where(isOpen & (profitRate > 0), Vec.Min(p.InformedVolume * tick.Seconds, turnover));
         ArbitragePosition[i] += Vec.Min(opened, room);
-        return opened * profitRate;
+        ArbitrageSize[i] += Vec.Min(opened, room) / Vec.Select(marketPrice > price, price, -price);
+        return opened * profitRate + heldProfit;
     }
 
     /// <summary>Closes a share of one side and returns the traders' profit, which the pool must pay.</summary>
@@ -470,11 +493,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var due = traderProfit + arbitrageProfit + AttackGain[i] - Fees[i];
         var payout = Vec.Min(due, Pool[i]);
         var unpaid = due - payout;
-        var claims = Vec.Max(traderProfit, 0) + arbitrageProfit + AttackGain[i];
+        var claims = Vec.Max(traderProfit, 0) + Vec.Max(arbitrageProfit, 0) + AttackGain[i];
         var paidShare = Vec.Max(1 - Vec.Where(unpaid > 0, unpaid / claims), 0);
         Unpaid[i] += unpaid;
-        LatencyArbitrageLoss[i] = arbitrageProfit * paidShare;
-        OpenArbitrageProfit[i] += LatencyArbitrageLoss[i];
+        LatencyArbitrageLoss[i] = Vec.Select(arbitrageProfit > 0, arbitrageProfit * paidShare, arbitrageProfit);
+        OpenArbitrageProfit[i] = Vec.Max(OpenArbitrageProfit[i] + LatencyArbitrageLoss[i], 0);
         Manipulated[i] += AttackGain[i] * paidShare;
         Pool[i] -= payout;
         Earned[i] = -payout;
@@ -485,8 +508,15 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var longs = TotalSize(i, Long) * price;
         var shorts = TotalSize(i, Short) * price;
         OpenInterest[i] = Vec.Max(longs, shorts);
-        var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price)
-            - PoolPositions.UnrealisedProfit(price, i);
+        var (openProfit, deficit) = PoolPositions.Value(price, i);
+        var equity = Pool[i] - CappedProfit(i, Long, price) - CappedProfit(i, Short, price) - openProfit;
+        for (var side = Long; side <= Short; side++)
+        {
+            deficit += CappedProfit(i, side, price) - UncappedProfit(i, side, price);
+        }
+
+        BadDebt[i] = RealisedBadDebt[i] + deficit;
+        PeakBadDebt[i] = Vec.Max(PeakBadDebt[i], BadDebt[i]);
         PeakUnpaid[i] = Vec.Max(PeakUnpaid[i], Unpaid[i] + Vec.Max(-equity, 0));
         if (tick.IsLast && p.Positions is not null)
         {
@@ -496,6 +526,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         InsuranceCover.Claim(i, Unpaid[i]);
         InsuranceCover.ErasedShortfall[i] = tick.IsLast ? Vec.Max(PeakUnpaid[i] - Unpaid[i], 0) : 0;
         Haircut[i] = Unpaid[i] / (Unpaid[i] + p.Pool);
+        Condition.HeldShare[i] = 1 - Haircut[i];
         ProviderLoss[i] = 1 - Vec.Max(equity, 0) / _initialEquity;
     }
 

@@ -4,7 +4,6 @@ using ScenarioGrid.Models.Margin.Parts;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Prices;
-using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Margin;
@@ -292,8 +291,8 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
 
     public PriceCheck PriceCheck { get; }
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     public ForcedClosures ForcedClosures { get; } = new();
 
@@ -465,7 +464,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         Purchases.Settle(i);
         ForcedClosures.Reset(i);
         OptionAccounts.AdlNotional[i] = 0;
-        OperatingStatus.IsOperating[i] = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
+        Condition.IsOperating[i] = PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i);
         var isOpen = IsOpen(i);
         var hedged = _isHedgeDue ? HedgeMakers(tick, i, isOpen) : Vec.Zero;
         var takenOver = Liquidate(tick, i, isOpen, hedged);
@@ -478,6 +477,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var uninsuredLoss = OptionAccounts.Waterfall.BadDebt[i] - OptionAccounts.Waterfall.InsuranceDraw[i];
         OptionAccounts.InsuranceCover.Claim(i, uninsuredLoss);
         Haircut[i] = Vec.Clamp(uninsuredLoss / (CapitalPerNotional[i] * _p.Traders.OpenInterest), 0, 1);
+        Condition.HeldShare[i] = 1 - Haircut[i];
         MakersLoss[i] = _makerAccounts > 0 ? 1 - GetMakerEquity(i) / InitialMakerEquity[i] : 0;
         OptionAccounts.RecordPeak(i);
         if (tick.IsLast)

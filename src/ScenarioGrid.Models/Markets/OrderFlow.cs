@@ -15,7 +15,7 @@ namespace ScenarioGrid.Models.Markets;
 /// imbalance = clamp(sellImbalance + drawdownSensitivity * drawdown, -1, 1)
 /// buys      ~ Poisson(N * (1 - imbalance))
 /// sells     ~ Poisson(N * (1 + imbalance))
-/// cost      = market value paid - market value received
+/// cost      = market value paid - market value received + gas
 /// </code>
 /// <para>
 /// Activity and trade sizes are modelled as for a venue's own traders, with sizes capped by the depth of a pool of the
@@ -41,8 +41,8 @@ namespace ScenarioGrid.Models.Markets;
 [SameInstance("market", "router/market")]
 [Slot(
     "chain",
-    "Chain whose gas the orders use. That gas adds to the chain's demand, but is not part of the traders' cost. A "
-    + "halt stops the orders only if the router or its venues name the chain too.")]
+    "Chain on which the traders send their orders. They pay for its gas, add to its demand, and send nothing while it "
+    + "is halted. Without it, trades need no gas.")]
 [Slot(
     "market",
     "Market of the token that users trade. Its volatility raises the volume, and its drawdown the share of sales. "
@@ -85,6 +85,12 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
 
     /// <summary>The noise traders that send the orders.</summary>
     public NoiseTraders NoiseTraders { get; } = new(p.NoiseTraders);
+
+    /// <summary>Cost of gas.</summary>
+    public GasCost GasCost { get; } = new();
+
+    /// <summary>True while the chain produces blocks.</summary>
+    public FlagLane ChainIsOperating { get; } = FlagLane.Input("chain.isOperating", fallback: true);
 
     /// <summary>Market price.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
@@ -134,8 +140,8 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
     [Bounds(0)] public Lane<Usd> Traded { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
     /// <summary>
-    /// Execution cost of the trades relative to the market price, from fees, slippage and stale venue prices. It is
-    /// negative if stale prices favoured the traders.
+    /// Execution cost of the trades relative to the market price, from fees, slippage, stale venue prices and gas. It
+    /// is negative if stale prices favoured the traders.
     /// </summary>
     public Lane<Usd> Cost { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
@@ -153,8 +159,9 @@ public sealed class OrderFlow(OrderFlow.Parameters p) : Component
         Settle(i);
         var imbalance = Vec.Clamp(p.SellImbalance + p.DrawdownSensitivity * Drawdown[i], -1.0, 1);
         var trades = NoiseTraders.DrawOrders(
-            tick, i, open: true, MarketVolatility[i], out var bought, out var sold, imbalance);
+            tick, i, open: ChainIsOperating[i], MarketVolatility[i], out var bought, out var sold, imbalance);
         GasUsed[i] = trades * p.TradeGas;
+        Cost[i] += trades * GasCost.Compute(i, p.TradeGas);
         Buy[i] = bought;
         Sell[i] = sold / MarketPrice[i];
         BuySteady[i] = Buy[i];

@@ -1,6 +1,7 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Probability;
 using ScenarioGrid.Models.Formulas.Risk;
+using ScenarioGrid.Models.Markets.Parts;
 using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Time;
@@ -44,7 +45,7 @@ public enum PegBackingType
 /// <para>
 /// R starts at initialQueueShare of the supply. Sold tokens go to the venue and stay outstanding. The support is the
 /// accessible reserve or the market capitalisation of the seigniorage token, in tokens at par.
-/// While the bridge is paused, the bridged share of the supply is not redeemed.
+/// The bridged share of the redemptions is sent to the bridge, and stays in R until the bridge has paid it.
 /// </para>
 /// <para>
 /// A theft from the bridge removes locked assets, and d is 0. If a <c>stolen-funds-sale</c> trades this token, the
@@ -87,8 +88,8 @@ public enum PegBackingType
     Scope = "Generic model of the token's price and of a run, not of its contracts.")]
 [StartsNearPar]
 [LoansFitSupply]
-[Slot("bridge", "Bridge, rollup or custodian that backs the token. Its thefts lower the price, and a bridge's pause "
-    + "stops redemptions. Redemptions do not use its outflow limit, because the bridge simulates its own run.")]
+[Slot("bridge", "Bridge, rollup or custodian that backs the token. Its thefts lower the price. Redemptions wait in its "
+    + "queue, whether a pause, a halt, an outage, a limit, a challenge window or a theft holds them up.")]
 [Slot(
     "underlying",
     "Market of the asset to which the token is pegged. Par follows its price, including a depeg, which starts no "
@@ -250,17 +251,14 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Risk of the underlying asset, which is part of the token's own.</summary>
     public UnderlyingRisk UnderlyingRisk { get; } = new();
 
-    /// <summary>Publicly known share of the bridged tokens for which the bridge holds assets.</summary>
-    public Lane<Fraction> BridgeBacking { get; } = Lane.Input<Fraction>("bridge.knownBacking", fallback: 1);
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
+    /// <summary>Redemptions that cross the bridge.</summary>
+    public BridgedRedemptions BridgedRedemptions { get; } = new(p.BridgedShare * p.Supply * p.Par);
 
     /// <summary>Backing of the bridge, including thefts that have not been detected.</summary>
-    public Lane<Fraction> TrueBridgeBacking { get; } = Lane.Input<Fraction>("bridge.backing?", fallback: 1);
-
-    /// <summary>True while the bridge is paused.</summary>
-    public FlagLane BridgeIsPaused { get; } = FlagLane.Input("bridge.isPaused?", fallback: false);
-
-    /// <summary>Tokens that were claims on the bridge when it was last open.</summary>
-    public Lane<Token> BridgedSupply { get; } = Lane.State<Token>(p.BridgedShare * p.Supply);
+    public Lane<Fraction> TrueBridgeBacking { get; } = Lane.Input<Fraction>("bridge.heldShare", fallback: 1);
 
     /// <summary>Support per token, at most 1. It keeps its last value once all tokens are redeemed.</summary>
     public Lane<Fraction> SupportRatio { get; } = Lane.State<Fraction>(1);
@@ -269,7 +267,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     [Bounds(0, 1)] public Lane<Fraction> DilutedBacking { get; } = Lane.Output<Fraction>(1);
 
     /// <summary>Backing with which the bridge started.</summary>
-    public Lane<Fraction> InitialBridgeBacking { get; } = Lane.Input<Fraction>("bridge.initialBacking?", fallback: 1);
+    public Lane<Fraction> InitialBridgeBacking { get; } = Lane.Input<Fraction>("bridge.initialBacking", fallback: 1);
 
     /// <summary>Share of the bridge's shortfall since the start that circulates as unbacked tokens.</summary>
     public Lane<Fraction> DilutingShare { get; } = Lane.Inbox<Fraction>();
@@ -334,6 +332,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
 
     /// <summary>Seigniorage tokens minted in this tick.</summary>
     [Inflow("seigniorage-token")] public Lane<Token> Minted { get; } = Lane.State<Token>();
+
+    private Lane<Fraction> BridgeBacking => BridgedRedemptions.BridgeTransfers.BridgeBacking;
 
     private ProcessRisk Risk => new(p.PegVolatility * p.PegVolatility + p.JumpIntensity * _jumps.Variance);
 
@@ -402,6 +402,8 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var variance = multiple * multiple * (p.PegVolatility * p.PegVolatility) + Vec.Max(UnderlyingVariance[i], 0);
         MarketPrice.Publish(tick, i, logPrice + jump, normal, new PriceMotion(variance, jump + UnderlyingJump[i]));
         PegRatio[i] = MarketPrice.Price[i] / par;
+        Condition.ServedShare[i] = Vec.Min(PegRatio[i], 1);
+        Condition.HeldShare[i] = Backing[i];
         DepegTime[i] = Vec.Where(PegRatio[i] < 1.0 - p.RunThreshold, tick.Seconds);
         var shift = LaneMath.Exp(Vec.Min(MarketPrice.LogShift[i], MaxLogShift));
         ParPrice[i] = par;
@@ -423,9 +425,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         Sell[i] = sold;
         SellSteady[i] = sold;
         var requested = Queue[i] + (exiting - sold);
-        var unbridged = Vec.Max(Supply[i] - BridgedSupply[i], 0);
-        var redeemable = Vec.Select(BridgeIsPaused[i], Vec.Min(requested, unbridged), requested);
-        var paid = Redeem(tick, i, Vec.Min(redeemable, p.RedemptionCapacity * _years * p.Supply), par);
+        var paid = Redeem(tick, i, CrossBridge(tick, i, requested, par), par);
         Redeemed[i] = paid;
         var logPar = LaneMath.Log(UnderlyingPrice[i] / InitialUnderlyingPrice[i]);
         var pressure = logPar - LogPar[i] - p.RunImpact * sold / Vec.Max(Supply[i], 1e-9);
@@ -433,9 +433,28 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         Queue[i] = Vec.Max(requested - paid, 0);
         LogPar[i] = logPar;
         Supply[i] = Holders[i] + Queue[i];
-        BridgedSupply[i] = Vec.Select(BridgeIsPaused[i], BridgedSupply[i], p.BridgedShare * Supply[i]);
         Run[i] = Vec.Min(Queue[i] / Vec.Max(Supply[i], 1e-9), 1);
         return pressure;
+    }
+
+    /// <summary>
+    /// Accepts requests up to the issuer's capacity, and returns the tokens that are ready for payment.
+    /// </summary>
+    private Vec CrossBridge(in Tick tick, int i, Vec requested, Vec par)
+    {
+        var crossing = BridgedRedemptions.Crossing[i];
+        var accepted = Vec.Clamp(requested - crossing, 0, p.RedemptionCapacity * _years * p.Supply);
+        var hasBridge = BridgedRedemptions.BridgeTransfers.HasBridge(i);
+        if (hasBridge.None)
+        {
+            return accepted;
+        }
+
+        // A request that the reserve cannot pay must not take assets from the bridge.
+        var payable = p.BackingType == PegBackingType.Reserve ? Vec.Max(AvailableReserve(i) - crossing, 0) : accepted;
+        var sent = Vec.Where(hasBridge, p.BridgedShare * Vec.Min(accepted, payable));
+        var direct = Vec.Select(hasBridge, (1 - p.BridgedShare) * Vec.Min(accepted, payable), accepted);
+        return direct + BridgedRedemptions.Step(tick, i, sent, par);
     }
 
     /// <summary>Pays redemptions as far as the backing allows, and returns the number of tokens redeemed.</summary>

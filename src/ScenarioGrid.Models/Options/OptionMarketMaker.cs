@@ -34,8 +34,8 @@ namespace ScenarioGrid.Models.Options;
     + "shrinks their size. The market maker's own hedges do not move it.")]
 [Slot(
     "surface",
-    "Implied volatilities at which options are valued. The market maker keeps quoting at the last volatilities "
-    + "while the surface is paused, and its loss on them is not measured.")]
+    "Implied volatilities at which options are valued. The market maker does not trade while the surface is "
+    + "paused or its chain is halted, so nobody buys options at stale volatilities.")]
 [MainParameters(
     "spread", "quoteSize", "refillTime", "fee", "tenor", "expiries", "strikes", "strikeSpacing", "rollTime")]
 [MainMeasures("traded")]
@@ -82,6 +82,12 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : QuotingC
 
     /// <summary>Amount of each contract bought by customers. A negative value is a sale.</summary>
     public Lane<Token> Orders { get; } = Lane.Inbox<Token>(p.Book.Contracts);
+
+    /// <summary>True while the surface publishes new volatilities.</summary>
+    public FlagLane SurfaceIsOperating { get; } = FlagLane.Input("surface.isOperating", fallback: true);
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>True while the market makers trade.</summary>
     public FlagLane IsUp { get; } = FlagLane.Output(true);
@@ -135,7 +141,8 @@ public sealed class OptionMarketMaker(OptionMarketMaker.Parameters p) : QuotingC
 
     protected override void Quote(in Tick tick, int i)
     {
-        IsUp[i] = !Halted.IsOn(i);
+        IsUp[i] = !Halted.IsOn(i) & SurfaceIsOperating[i];
+        Condition.IsOperating[i] = IsUp[i];
         for (var expiry = 0; expiry < Book.Expiries; expiry++)
         {
             if (Book.Ends(expiry))

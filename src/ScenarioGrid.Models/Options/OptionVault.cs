@@ -3,7 +3,6 @@ using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Options;
 using ScenarioGrid.Models.Parts.Prices;
-using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Trading;
 
 namespace ScenarioGrid.Models.Options;
@@ -203,8 +202,8 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     public Valuation Valuation { get; } = new("surface/market.price");
 
@@ -320,7 +319,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
 
         PriceCheck.Update(tick, i);
         var isOpen = PriceCheck.IsAccepted(i) & ChainIsUp[i];
-        OperatingStatus.IsOperating[i] = isOpen;
+        Condition.IsOperating[i] = isOpen;
         var marketPrice = MarketPrice(i);
         Cash[i] += HedgeProfit[i];
         if (p.Positions is not null)

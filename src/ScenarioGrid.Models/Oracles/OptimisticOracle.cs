@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -24,8 +25,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// <para>
 /// The price is fresh while the chain is up and the price is no older than staleAge. A stale price is still returned.
 /// During a halt, no honest assertion is made or settled.
-/// Without <c>lenders</c>, there is no incentive to assert a false price. The oracle only reports the value exposed.
-/// Add a <c>stale-price-borrow</c> attack to extract it.
+/// While a false price stands, the attacker borrows against it and the lenders bear the bad debt.
 /// </para>
 /// <para>
 /// Sources: UMA's optimistic oracle (two hours; unverified), and the sources of the dispute model. Voters resolve a
@@ -48,9 +48,9 @@ namespace ScenarioGrid.Models.Oracles;
     + "challenge out. Gas costs and reorganisations do not pass.")]
 [Slot(
     "lenders",
-    "Lenders that use the price. Their cash is the prize for a false one, even while they are paused. The amount "
-    + "stolen is reported here, and is not deducted from that cash. They see the false price only if their own slot "
-    + "names this oracle.")]
+    "Lenders that use the price. The default is all that read it, directly or through other oracles. Their cash is "
+    + "the prize for a false price, and the attacker borrows it while they are open and that price stands.")]
+[DefaultsToReaders("lenders")]
 [Slot("market", "Market whose price honest proposers assert. Its moves reach the oracle after the challenge window.")]
 [DefiningMechanism(
     "the challenge of false claims",
@@ -109,8 +109,8 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     /// <summary>True while the chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp");
 
-    /// <summary>Available liquidity of each lender that uses the price.</summary>
-    public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", fallback: 0);
+    /// <summary>The attacker's loans against a false price.</summary>
+    public FalsePriceLoans FalsePriceLoans { get; } = new();
 
     /// <summary>Path of the market price within a tick.</summary>
     public IntratickPath IntratickPath { get; } = new("market");
@@ -198,11 +198,14 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         var sinceSettled = Vec.Max(overtime - laterWindows * window, 0);
         var settled = Vec.Select(laterWindows > 0, MarketPriceAt(i, path, sinceSettled + window), Asserted[i]);
         var age = Vec.Select(laterWindows > 0, window, settlementAge) + sinceSettled;
+        var previousPrice = OracleAnswer.Price[i];
         OracleAnswer.Publish(tick, i, settled, age, status, MarketPrice[i]);
+        var isFalse = falseClaimSettles | (FalsePriceLoans.IsFalse[i] & !settles);
+        FalsePriceLoans.Step(i, isFalse, (previousPrice, OracleAnswer.Price[i]), MarketPrice[i]);
         FalseAccepted[i] |= falseClaimSettles;
         Stolen[i] += Vec.Where(falseClaimSettles, Tvl[i]);
 
-        // The lenders' funds still include what was counted as stolen, and an attacker must not take that again.
+        // Funds that were counted as stolen may not have left the lenders, and an attacker must not take them again.
         Disputes.Claimable[i] = Vec.Max(Tvl[i] - Stolen[i], 0);
         Disputed[i] = (isRefuted | (Disputes.IsGriefed[i] & !wasGriefed)).ToIndicator();
         WatchingCost[i] = p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
@@ -215,14 +218,5 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
     private Vec MarketPriceAt(int i, in TickPath path, Vec age) =>
         MarketPrice[i] * LaneMath.Exp(Vec.Clamp(path.OffsetAt(age), -100, 100));
 
-    private Vec GetExtractableValue(int i)
-    {
-        Vec value = 0;
-        for (var lender = 0; lender < Lendable.Count; lender++)
-        {
-            value += _extractableShare * Lendable[lender][i];
-        }
-
-        return value;
-    }
+    private Vec GetExtractableValue(int i) => _extractableShare * FalsePriceLoans.SumLendable(i);
 }

@@ -744,7 +744,7 @@ public sealed class PushFeed(PushFeed.Parameters p) : Component
         var status = new OracleStatus
         {
             Updates = up,
-            IsFresh = up & !inGrace & (IncludedAge[i] <= p.StaleAge),
+            IsFresh = up & Hosting.Agrees(i) & !inGrace & (IncludedAge[i] <= p.StaleAge),
             IsFrozen = inGrace,
             Reverts = timeSinceOutage < p.GracePeriod,
         };

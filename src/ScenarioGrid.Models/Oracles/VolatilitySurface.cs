@@ -178,6 +178,9 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>True while the chain produces blocks.</summary>
     public FlagLane ChainIsUp { get; } = FlagLane.Input("chain.isUp", fallback: true);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>Switch that halts publication. While it is on, the surface is not updated.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
@@ -242,6 +245,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         LogPrice[i] = logPrice;
 
         var isOpen = !Halted.IsOn(i) & ChainIsUp[i];
+        Condition.IsOperating[i] = isOpen;
         GasPaid[i] = 0;
         if (_publications > 0 && isOpen.Any)
         {

@@ -39,7 +39,8 @@ namespace ScenarioGrid.Models.Portfolios;
 [Slot(
     "book",
     "Holder of the options that are hedged. The profit and the costs of the hedge go to its equity. The hedge "
-    + "follows its positions, and does not stop when the holder's chain or oracle does.",
+    + "follows its positions, and does not stop when the holder's chain or oracle does. Several hedgers share its "
+    + "delta equally.",
     IsClient = true)]
 [Slot(
     "router",
@@ -94,7 +95,7 @@ public sealed class DeltaHedger : QuotingComponent
     protected override void Start(in Tick tick, int i)
     {
         Rebalancer.Cash[i] = 0;
-        HedgeAccount.Start(i, BookDelta[i]);
+        HedgeAccount.Start(i, HedgeAccount.Share * BookDelta[i]);
     }
 
     protected override void BeginTick(in Tick tick) => Rebalancer.Begin(tick);
@@ -104,9 +105,10 @@ public sealed class DeltaHedger : QuotingComponent
     protected override void Step(in Tick tick, int i)
     {
         var price = HedgeAccount.MarketPrice[i];
-        var unhedgedDelta = BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
-        HasPositions[i] = BookSize[i] > 0;
-        OpenShare[i] = Vec.Where(BookSize[i] > 0, Vec.Min(Vec.Abs(unhedgedDelta) / BookSize[i], 10));
-        HedgeAccount.Trade(tick, i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], BookRelativeGamma[i]));
+        var size = HedgeAccount.Share * BookSize[i];
+        var unhedgedDelta = HedgeAccount.Share * BookDelta[i] - Rebalancer.TokensAfterOpenOrders(i, price);
+        HasPositions[i] = size > 0;
+        OpenShare[i] = Vec.Where(size > 0, Vec.Min(Vec.Abs(unhedgedDelta) / size, 10));
+        HedgeAccount.Trade(tick, i, Rebalancer.TradeSize(i, unhedgedDelta, size, BookRelativeGamma[i]));
     }
 }

@@ -47,7 +47,8 @@ namespace ScenarioGrid.Models.Portfolios;
 [Slot(
     "book",
     "Holder of the options that are hedged. The profit and the costs of the hedge go to its equity. The hedge "
-    + "follows its positions, and does not stop when the holder's chain or oracle does.",
+    + "follows its positions, and does not stop when the holder's chain or oracle does. Several hedgers share its "
+    + "delta equally.",
     IsClient = true)]
 [Slot(
     "router",
@@ -192,7 +193,7 @@ public sealed class OptionHedger : QuotingComponent
         }
 
         TradeOptions(i, isOpen: !HedgeAccount.BookIsFromFile[i]);
-        HedgeAccount.Start(i, BookDelta[i] - SumHeld(i, ContractDelta));
+        HedgeAccount.Start(i, HedgeAccount.Share * BookDelta[i] - SumHeld(i, ContractDelta));
     }
 
     protected override void BeginTick(in Tick tick)
@@ -228,9 +229,11 @@ public sealed class OptionHedger : QuotingComponent
         var price = HedgeAccount.MarketPrice[i];
         var bookGamma = BookSize[i] * BookRelativeGamma[i];
         var netGamma = bookGamma - SumHeld(i, ContractRelativeGamma);
-        var unhedgedDelta = BookDelta[i] - SumHeld(i, ContractDelta) - Rebalancer.TokensAfterOpenOrders(i, price);
+        var netDelta = HedgeAccount.Share * BookDelta[i] - SumHeld(i, ContractDelta);
+        var unhedgedDelta = netDelta - Rebalancer.TokensAfterOpenOrders(i, price);
+        var size = HedgeAccount.Share * BookSize[i];
         var gammaPerOption = Vec.Abs(netGamma) / Vec.Max(BookSize[i], 1e-9);
-        HedgeAccount.Trade(tick, i, Rebalancer.TradeSize(i, unhedgedDelta, BookSize[i], gammaPerOption));
+        HedgeAccount.Trade(tick, i, Rebalancer.TradeSize(i, unhedgedDelta, size, gammaPerOption));
         HasGamma[i] = Vec.Abs(bookGamma) > 0;
         OpenGamma[i] = Vec.Where(HasGamma[i], Vec.Min(Vec.Abs(netGamma / bookGamma), 10));
     }

@@ -1,5 +1,4 @@
 using ScenarioGrid.Models.Parts.Routing;
-using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Trading;
 using ScenarioGrid.Models.Portfolios.Parts;
 
@@ -17,7 +16,7 @@ namespace ScenarioGrid.Models.Portfolios;
 /// ether       is sold when the dollars cover less than half of runway, in order to cover all of it.
 ///             A sale for a bill is 2 % larger than the bill. Proceeds arrive once the bridge has paid them.
 /// insolvent   once the expenses due exceed dollars plus ether. Native tokens are then sold to pay them.
-///             Nothing counts that would have to cross a bridge that has closed for good.
+///             Behind a bridge they count at its payout, and not at all while it is empty or closed for good.
 /// holdings    are valued at the venue's price, or at the market price while the venue is closed or empty.
 ///             Proceeds that wait at the bridge are valued at its known backing.
 /// saleCost    = tokens sold * market price without the lasting impact of the treasury's sales - proceeds
@@ -102,8 +101,8 @@ public sealed class Treasury(Treasury.Parameters p) : Component
     /// <summary>Cost of the sales of native tokens.</summary>
     public ExecutionCost NativeCost { get; } = new("ownRouter");
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>Market price of ether.</summary>
     public Lane<UsdPerToken> EtherMarketPrice { get; } = Lane.Input<UsdPerToken>("router/market.price");
@@ -203,7 +202,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         Cash[i] += arrived;
 
         Pay(i);
-        OperatingStatus.IsOperating[i] = !Halted.IsOn(i) & (Unpaid[i] <= Tolerance);
+        Condition.IsOperating[i] = !Halted.IsOn(i) & (Unpaid[i] <= Tolerance);
         SurvivalTime[i] += Vec.Where(!IsInsolvent[i], tick.Seconds);
         Sell(tick, i);
         var netReserves = Cash[i] + GetExpectedDollars(i) - Owed[i];
@@ -227,8 +226,7 @@ public sealed class Treasury(Treasury.Parameters p) : Component
         var earlierBills = Vec.Max(Owed[i] - newBills, 0);
         PreviousBills[1, i] = PreviousBills[0, i];
         PreviousBills[0, i] = _expensesDue;
-        var reachable = Vec.Select(Transfers.BridgeIsClosed[i], Transfers.Travelling[i], GetExpectedDollars(i));
-        var uncovered = Owed[i] - reachable;
+        var uncovered = Owed[i] - Transfers.GetReachable(i, EtherHeld[i] * GetEtherPrice(i));
         Unpaid[i] = Vec.Max(earlierBills, uncovered);
         IsInsolvent[i] |= uncovered > Tolerance;
     }

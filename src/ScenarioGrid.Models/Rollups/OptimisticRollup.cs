@@ -46,8 +46,8 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("prover", "Provers whose queue delays withdrawals, whose cost the rollup pays, and whose flaws allow a theft.")]
 [Slot("chain", "Parent chain on which the rollup settles. Its halts, finality, queue and gas price reach the rollup, "
     + "as does a theft by its validators or from a parent rollup. Its reorganisations do not.")]
-[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain. Its "
-    + "halts do not reach the rollup, and withheld data is not modelled.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain. While "
+    + "it is halted, no batch is posted and new withdrawals wait. Withheld data is not modelled.")]
 [NeedsFirstHost]
 [DefiningMechanism(
     "the challenge of false claims",
@@ -57,7 +57,7 @@ namespace ScenarioGrid.Models.Rollups;
     "sequencerUptime", "sequencerRepair")]
 [MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "lockedCost")]
 [HasOneOwner]
-public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
+public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component, IDepthProvider
 {
     private const int FreezeDraw = 6;
 
@@ -118,6 +118,9 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
     /// <inheritdoc/>
     public override double? BlockSeconds => p.Sequencer.BlockTime;
 
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => Sequencer.ChainPorts.PublishClaims(i);
+
     protected override void Start(in Tick tick, int i)
     {
         Sequencer.Start(i);
@@ -154,6 +157,8 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         PublishExpectedLoss(tick, i, canClaim);
         stagedLoss += Vec.Where(Disputes.IsOutsideFraudProbability[i], claimLoss);
         RollupTrustAssumptions.ExpectedLoss[i] += stagedLoss;
+        Sequencer.ChainPorts.Condition.HeldShare[i] = Withdrawals.KnownBacking[i];
+        Sequencer.ChainPorts.PublishCondition(i);
     }
 
     private void Withdraw(in Tick tick, int i, Mask chainUp)
@@ -162,10 +167,12 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component
         var interval = Vec.Max(p.PostInterval, trust.ProofInterval[i]);
         var timeToRoot = Sequencer.GetPostingWait(i) + 0.5 * interval;
         var rootAge = timeToRoot + trust.ProofAge[i] + Sequencer.ChainFinality[i];
-        var requested = Withdrawals.Step(tick, i, chainUp, rootAge, Disputes.IsDisputed[i] | Disputes.IsGriefed[i]);
-        Sequencer.ChainPorts.FinalityDelay[i] =
-            timeToRoot + trust.TimeToProof(i) + Sequencer.FinalityAfter(i, Withdrawals.Paused[i]) + p.Disputes.Window;
-        Withdrawals.Publish(tick, i, requested, Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap, interval);
+        var isHeld = Disputes.IsDisputed[i] | Disputes.IsGriefed[i] | !trust.ProofsAreVerified[i];
+        var requested = Withdrawals.Step(tick, i, chainUp, rootAge, isHeld);
+        var finality = Sequencer.FinalityAfter(i, Withdrawals.Paused[i]);
+        Sequencer.ChainPorts.FinalityDelay[i] = timeToRoot + trust.TimeToProof(i) + finality + p.Disputes.Window;
+        var wait = Sequencer.ChainPorts.FinalityDelay[i] + p.Airgap;
+        Withdrawals.Publish(tick, i, requested, (wait, finality - Sequencer.ChainFinality[i]), interval);
     }
 
     private void PublishExpectedLoss(in Tick tick, int i, Mask canClaim)

@@ -48,15 +48,15 @@ namespace ScenarioGrid.Models.Rollups;
 [Slot("prover", "Provers whose queue delays withdrawals, whose cost the rollup pays, and whose flaws allow a theft.")]
 [Slot("chain", "Parent chain on which the rollup settles. Its halts, finality, queue and gas price reach the rollup, "
     + "as does a theft by its validators or from a parent rollup. Its reorganisations do not.")]
-[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain. Its "
-    + "halts do not reach the rollup, and withheld data is not modelled.")]
+[Slot("dataLayer", "Chain whose blob fee the rollup pays for its data. Without it, that is the parent chain. While "
+    + "it is halted, no batch is posted and new withdrawals wait. Withheld data is not modelled.")]
 [NeedsFirstHost]
 [MainParameters(
     "tvl", "executionDelay", "batchInterval", "data", "forcedDelay", "sequencerUptime", "sequencerRepair",
     "capacityPerSecond", "demandPerSecond", "exitCapacity")]
 [MainMeasures("fraudAccepted", "expectedLoss", "withdrawalDelay", "transactionCost")]
 [HasOneOwner]
-public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
+public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component, IDepthProvider
 {
     private const int TickDraw = 0;
 
@@ -110,6 +110,9 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
     /// <inheritdoc/>
     public override double? BlockSeconds => p.Sequencer.BlockTime;
 
+    /// <inheritdoc/>
+    public void PublishClaims(int i) => Sequencer.ChainPorts.PublishClaims(i);
+
     protected override void Start(in Tick tick, int i)
     {
         Sequencer.Start(i);
@@ -142,6 +145,8 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         ForgedProofs.RollupTrustAssumptions.ExpectedLoss[i] += stagedLoss;
 
         Withdraw(tick, i, chainUp);
+        Sequencer.ChainPorts.Condition.HeldShare[i] = Withdrawals.KnownBacking[i];
+        Sequencer.ChainPorts.PublishCondition(i);
     }
 
     private void Withdraw(in Tick tick, int i, Mask chainUp)
@@ -149,11 +154,13 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component
         var trust = ForgedProofs.RollupTrustAssumptions;
         var timeToBatch = Sequencer.GetPostingWait(i) + 0.5 * trust.ProofInterval[i];
         var rootAge = timeToBatch + trust.ProofAge[i] + Sequencer.ChainFinality[i];
-        var requested = Withdrawals.Step(tick, i, chainUp, rootAge, ForgedProofs.IsFrozen[i]);
-        var wait = timeToBatch + trust.TimeToProof(i) + Sequencer.FinalityAfter(i, Withdrawals.Paused[i]);
-        Withdrawals.Publish(tick, i, requested, wait + p.Forgeries.ExecutionDelay, trust.ProofInterval[i]);
+        var isHeld = ForgedProofs.IsFrozen[i] | !trust.ProofsAreVerified[i];
+        var requested = Withdrawals.Step(tick, i, chainUp, rootAge, isHeld);
+        var finality = Sequencer.FinalityAfter(i, Withdrawals.Paused[i]);
+        var wait = timeToBatch + trust.TimeToProof(i) + finality + p.Forgeries.ExecutionDelay;
+        Withdrawals.Publish(tick, i, requested, (wait, finality - Sequencer.ChainFinality[i]), trust.ProofInterval[i]);
 
-        StoppedTime[i] = Vec.Where(!chainUp | ForgedProofs.IsFrozen[i], StoppedTime[i] + tick.Seconds);
+        StoppedTime[i] = Vec.Where(!chainUp | isHeld, StoppedTime[i] + tick.Seconds);
         SettlementMax[i] = trust.ProvingTime[i] + Sequencer.FinalityAfter(i, StoppedTime[i]);
         Sequencer.ChainPorts.FinalityDelay[i] = SettlementMax[i];
     }

@@ -139,6 +139,9 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent, IDep
     [DisplayName("share of time open")]
     public FlagLane IsUp { get; } = FlagLane.Output(false, Aggregation.Mean);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>Always true, because the route's depth is given by its ladder.</summary>
     public FlagLane HasLadder { get; } = FlagLane.Output(true);
 
@@ -298,6 +301,8 @@ public sealed class VenueRoute(VenueRoute.Parameters p) : QuotingComponent, IDep
         var second = new VenueLadders(SecondSales, SecondPurchases, i, memory[VenueLadders.MemorySize..]);
         PublishDepths(isSell: true, i, first.Sells, second.Sells, secondGamma / coinPrice, afterMargin * secondGamma);
         PublishDepths(isSell: false, i, second.Buys, first.Buys, coinPrice * firstGamma, afterMargin * firstGamma);
+        Condition.IsOperating[i] = IsUp[i];
+        Condition.ServiceDepth[i] = SellDepths[LiquidityLadder.OnePercentIndex, i] * Spot[i];
     }
 
     [SkipLocalsInit]

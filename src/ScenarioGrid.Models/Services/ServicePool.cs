@@ -347,6 +347,9 @@ public sealed class ServicePool : Component
     [Bounds(0, MaxDelay)] [MeanOver(nameof(CriticalAttempts))]
     public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>True while at least one server in rotation is working and the chain is up.</summary>
     [DisplayName("share of time open")]
     public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
@@ -484,6 +487,9 @@ public sealed class ServicePool : Component
         RecordLatencies(i, flow);
         IsUp[i] = (flow.Capacity > 0) & isUp;
         RecordDelay(tick, i, flow);
+        Condition.IsOperating[i] = IsUp[i];
+        Condition.ServedShare[i] = Availability[i];
+        Condition.ServiceDelay[i] = Delay[i];
         TrackRecovery(tick, i, flow);
     }
 

@@ -103,6 +103,9 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
     /// <summary>Random identifier that distinguishes this host from other hosts.</summary>
     public Lane<Number> HostId { get; } = Lane.Output<Number>();
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>True while the host is up.</summary>
     [DisplayName("share of time up")] public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
@@ -166,6 +169,8 @@ public sealed class SharedHost(SharedHost.Parameters p) : Component
 
         IsUp[i] = !IsInOutage[i] & !Halted.IsOn(i);
         IsReportingFalseData[i] = (IsRandomlyCompromised[i] | Compromised.IsOn(i)) & IsUp[i];
+        Condition.IsOperating[i] = IsUp[i];
+        Condition.ServedShare[i] = (!IsReportingFalseData[i]).ToIndicator();
         HasReportedFalseData[i] = IsReportingFalseData[i] | (wasCompromised & !Halted.IsOn(i));
         IsAttacked[i] = IsUp[i] & Compromised.IsOn(i);
         PriceError[i] = IsReportingFalseData[i].ToIndicator() * p.PriceError;

@@ -2,7 +2,7 @@ using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Shocks;
 
-/// <summary>A withdrawal of liquidity from a venue, which is permanent unless a recovery is stated.</summary>
+/// <summary>A withdrawal of liquidity from a venue or a lender, which is permanent unless it recovers.</summary>
 /// <remarks>
 /// <para>t is the time since the onset, and the parameter <c>for</c> is the time until the shock starts to fade:</para>
 /// <code>
@@ -10,6 +10,11 @@ namespace ScenarioGrid.Models.Shocks;
 /// remaining(t) = 1 while t &lt; for, then 2^(-(t - for) / recovery)      always 1 if recovery is 0
 /// liquidity    = normal liquidity * (1 - fraction)^(severity * progress(t) * remaining(t))
 /// </code>
+/// <para>
+/// If <c>venue</c> names a lender, its depositors ask for that share of their deposits, and wait in its queue for what
+/// its cash cannot pay. With several assets, <c>asset</c> names the reserve. Without that key, all reserves are
+/// affected.
+/// </para>
 /// <para>
 /// Source: when FTX collapsed in November 2022, depth within 2 % of the price fell by 57 % on Kraken, 25 % on Binance
 /// and 18 % on Coinbase. BTC depth was still 40 % lower three months later (Kaiko). A recovery from 0.43 to 0.60 of
@@ -25,7 +30,7 @@ namespace ScenarioGrid.Models.Shocks;
 ///   - {at: 1h, shock: liquidity-flight, venue: pool, fraction: 50 %,
 ///      halfLife: 1h}
 /// </code></example>
-[Shock("liquidity-flight", "venue", "liquidityMultiple")]
+[Shock("liquidity-flight", "venue", "liquidityMultiple", PartKey = "asset")]
 [ShockPhrase("liquidity at {target} falls by {size}", Size = "fraction", Scale = SizeScale.ShareLost)]
 [MainParameters("fraction", "halfLife", "for", "recovery")]
 public sealed class LiquidityFlight(LiquidityFlight.Parameters p) : Shock

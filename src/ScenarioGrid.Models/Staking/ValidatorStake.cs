@@ -227,8 +227,8 @@ public sealed class ValidatorStake(ValidatorStake.Parameters p) : Component
     /// <summary>Price of the token.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
-    /// <summary>Value in a rollup that settles on the chain.</summary>
-    public Lane<Usd> RollupValue { get; } = Lane.Input<Usd>("rollup.tvl", fallback: 0);
+    /// <summary>Value in a rollup that settles on the chain, including withdrawals that it has not paid.</summary>
+    public Lane<Usd> RollupValue { get; } = Lane.Input<Usd>("rollup.totalValue", fallback: 0);
 
     /// <summary>Value of restaked services that corrupt validators could also steal.</summary>
     public Lane<Usd> ServiceValue { get; } = Lane.Input<Usd>("restaking.value", fallback: 0);

@@ -321,6 +321,9 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             new("raises the annual loss, but no limit shows it", "Limit annualLoss, or stage the theft that it eases."),
         UntestedReason.Interest =>
             new("makes loans liquidatable within a month, which is not simulated", "Raise the rate in smaller steps."),
+        UntestedReason.Withdrawals => new(
+            "makes borrowing cheaper, but no limit responds to it",
+            "Limit the rate that it lowers, or limit withdrawalQueue under fillToKink and a liquidity-flight."),
         _ => new("changes no loss and no limited figure", "Add a stress in which it matters, or leave it out."),
     };
 }

@@ -21,7 +21,7 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     public List<string> List(NamedCase named)
     {
         // Prices come first, because the other shocks mostly amplify their moves.
-        var active = inputs.ActiveShocks.Where(shock => named.Includes(shock.Name)).ToList();
+        var active = inputs.ActiveShocks.Where(shock => named.Includes(shock.Name) && !TakesNothing(shock)).ToList();
         var moves =
             active.Where(shock => shock.MovesPrice).OrderBy(shock => inputs.GetLatestOnset(shock.Name)).ToList();
         var groups = moves.Union(active)
@@ -82,7 +82,8 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     private static IEnumerable<string> AddTargets(string clause, List<ShockSpec> shocks)
     {
         static string Repeat(int count) => count > 1 ? $" ({count} such shocks)" : "";
-        var names = shocks.CountBy(shock => Name(shock.Target)).Select(name => name.Key + Repeat(name.Value)).ToList();
+        static string NameTarget(ShockSpec shock) => Name(shock.Target) + (shock.Part is { } part ? $" ({part})" : "");
+        var names = shocks.CountBy(NameTarget).Select(name => name.Key + Repeat(name.Value)).ToList();
         var joined = names.Count > 2 ? $"{names[0]} and {names.Count - 1} others" : Prose.List(names);
         var targets = clause.StartsWith(TargetToken, StringComparison.Ordinal) ? names : [joined];
         return targets.Select(target => clause.Replace(TargetToken, target, StringComparison.Ordinal));
@@ -97,6 +98,9 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
 
     [GeneratedRegex(@"\{(\w+)\}")]
     private static partial Regex Token();
+
+    private bool TakesNothing(ShockSpec shock) =>
+        shock.Kind.Phrase?.Scale == SizeScale.ShareLost && inputs.GetSize(shock) == 0;
 
     private bool IsPartOfCrisis(StressTime time) =>
         time.IsNested && Campaign.Crises.Any(crisis => crisis.Name == time.After);

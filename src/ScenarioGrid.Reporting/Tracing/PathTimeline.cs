@@ -264,7 +264,7 @@ public sealed class PathTimeline
         if (source.Port.Kind == LaneKind.StressInput)
         {
             var settings = _recording.Plan.GetTracedSettings(_recording.Cell);
-            return _campaign.Shocks.FirstOrDefault(s => s.Kind.Shock!.StressInput == source.Port.Name
+            return _campaign.Shocks.FirstOrDefault(s => s.StressInput == source.Port.Name
                 && s.Targets.Any(t => _recording.Plan.WiringVariants.ResolveInstance(t, settings) == Name(source)))
                 ?.Kind.Name.Replace('-', ' ') ?? source.Port.DisplayName;
         }

@@ -31,6 +31,7 @@ public sealed class StarterCampaign
     private readonly StarterFiles _files;
     private readonly ProposalSettings? _proposal;
     private readonly LendingLimits _limits;
+    private readonly StarterWithdrawal _withdrawal;
 
     private StarterCampaign(
         PositionBook book, BookExposure exposure, StarterFactor[] factors, StarterFiles files, StarterQuestion question)
@@ -40,6 +41,7 @@ public sealed class StarterCampaign
         _exposure = exposure;
         _factors = factors;
         _files = files;
+        _withdrawal = StarterWithdrawal.Find(IsMaker ? null : question.Proposal);
         _limits = new LendingLimits("lending", book, question)
         {
             HasOnePair = IsMaker,
@@ -217,7 +219,8 @@ public sealed class StarterCampaign
         var discounts = StarterShock.ListDiscountCases(shocks).Select(settings => $"    - {FlowMap(settings)}");
         var (flashCrashes, flashLabels) = StarterShock.ListFlashCrashes(shocks, opposite.Contains);
         var flashCases = FormatSection(FlashCrash.Comment, flashCrashes.ConvertAll(c => $"    - {FlowMap(c)}"));
-        string[] cases = [.. discounts, .. FormatDraws(shocks, reversed), .. flashCases];
+        var withdrawals = _withdrawal.FormatCase(shocks);
+        string[] cases = [.. discounts, .. FormatDraws(shocks, reversed), .. flashCases, .. withdrawals];
         var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
         var flashing = shocks.Where(shock => shock.IsCrash && shock.Factor.IsLongTail);
         var resized = varied.Union(reversed).Union(cancelled).Union(flashing);
@@ -313,7 +316,8 @@ public sealed class StarterCampaign
         [
             FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
             .. FormatCorrelations(_factors), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
-            .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(), .. missing.Section, "",
+            .. _withdrawal.Stress, .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(),
+            .. missing.Section, "",
         ];
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
@@ -376,6 +380,7 @@ public sealed class StarterCampaign
             lender += "\n      borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.";
         }
 
+        lender += _withdrawal.LenderKeys;
         var caps = _proposal?.OtherFilledCaps.ToLookup(cap => cap.Asset!, cap => $"fill{cap.Term}: true");
         if (caps is { Count: > 0 })
         {
@@ -502,7 +507,7 @@ public sealed class StarterCampaign
                 maximise: lending.capitalEfficiency.mean
                 worth: {worth} per point  # ASSUMED: 0.03 % of the debt
             """;
-        var limits = _limits.LimitLossRates().Concat(_limits.LimitFailureLosses())
+        var limits = _limits.LimitLossRates().Concat(_limits.LimitFailureLosses()).Concat(_withdrawal.Limits)
             .Prepend(_limits.LimitBadDebt(_files.Imported?.RealisedBadDebt ?? 0));
         return $"""
             {sweep}objectives:

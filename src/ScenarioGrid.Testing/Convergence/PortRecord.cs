@@ -10,6 +10,7 @@ internal sealed class PortRecord
 
     private readonly Lane _lane;
     private readonly Lane? _weights;
+    private readonly Lane? _totals;
     private readonly int _row;
     private readonly Sums[] _sums;
 
@@ -18,6 +19,7 @@ internal sealed class PortRecord
         Port = port;
         _lane = instance.Port(port.Name)[0];
         _weights = port.MeanOver is null ? null : instance.Port(port.MeanOver)[0];
+        _totals = port.MeanTotal is null ? null : instance.Port(port.MeanTotal)[0];
 
         // The middle row represents a table, such as a depth ladder.
         _row = _lane.Rows / 2;
@@ -74,7 +76,7 @@ internal sealed class PortRecord
             var value = _lane[_row, i];
             var scale = Port.IsMeanOverLevel ? time.Seconds : 1;
             Vec weight = _weights is null ? time.Seconds : _weights[i] * scale;
-            sums.Weighted += value * weight;
+            sums.Weighted += _totals is null ? value * weight : _totals[i];
             sums.Weight += weight;
             sums.Total += value;
             sums.GrossTotal += Vec.Abs(value);

@@ -86,13 +86,11 @@ public class ServiceLevelTests
             harness.Set(input, normal);
         }
 
-        AssertLevel(0, monitor.IsUp[1], 0, 1);
-        AssertLevel(0, monitor.IsFresh[1], 0, 1);
-        AssertLevel(0.9, monitor.Availability[1], 0.9, 1);
-        AssertLevel(0.8, monitor.Backing[1], 0.8, 1);
-        AssertLevel(0.7, monitor.Haircut[1], 0.3, 0);
-        AssertLevel(1, monitor.Depth100[1], 5e5, 1e6);
-        AssertLevel(0.5, monitor.Depth100[1], 2.5e5, 1e6);
+        AssertLevel(0, monitor.IsOperating[1], 0, 1);
+        AssertLevel(0.9, monitor.ServedShare[1], 0.9, 1);
+        AssertLevel(0.8, monitor.HeldShare[1], 0.8, 1);
+        AssertLevel(1, monitor.Depth[1], 5e5, 1e6);
+        AssertLevel(0.5, monitor.Depth[1], 2.5e5, 1e6);
         AssertLevel(1, monitor.Delay[1], 1.5 * Hour, Hour / 2);
         AssertLevel(0.25, monitor.Delay[1], 6 * Hour, Hour / 2);
     }
@@ -103,9 +101,9 @@ public class ServiceLevelTests
         var monitor = new ServiceLevel(new());
         var harness = AtFullService(monitor, seconds: 60, parts: 5).Step();
         Assert.Equal(0, monitor.Failures.Span[0]);
-        harness.Set(monitor.IsUp[2], 0).Step();
+        harness.Set(monitor.IsOperating[2], 0).Step();
         Assert.Equal((1, 0), (monitor.Failures.Span[0], monitor.Spread.Span[0]));
-        harness.Set(monitor.IsUp[2], 1).Set(monitor.Backing[0], 0.4).Set(monitor.Backing[1], 0.6).Step();
+        harness.Set(monitor.IsOperating[2], 1).Set(monitor.HeldShare[0], 0.4).Set(monitor.HeldShare[1], 0.6).Step();
         Assert.Equal((2, 0.25), (monitor.Failures.Span[0], monitor.Spread.Span[0]));
     }
 
@@ -123,7 +121,7 @@ public class ServiceLevelTests
         var harness = AtFullService(monitor, TickHours * Hour, ticks);
         for (var tick = 0; tick < ticks; tick++)
         {
-            harness.Set(monitor.Backing[0], curve((tick + 0.5) * TickHours)).Step();
+            harness.Set(monitor.HeldShare[0], curve((tick + 0.5) * TickHours)).Step();
             lowest = Math.Min(lowest, monitor.Level.Span[0]);
             lost += monitor.Lost.Span[0] / Hour;
             degradedTime += monitor.DegradedTime.Span[0] / Hour;
@@ -138,8 +136,8 @@ public class ServiceLevelTests
         var harness = new Harness(monitor, seconds: seconds, count: ticks, lists: parts);
         for (var part = 0; part < parts; part++)
         {
-            harness.Set(monitor.IsUp[part], 1).Set(monitor.IsFresh[part], 1).Set(monitor.Availability[part], 1)
-                .Set(monitor.Backing[part], 1).Set(monitor.Depth100[part], 1e6).Set(monitor.Delay[part], Hour / 2);
+            harness.Set(monitor.IsOperating[part], 1).Set(monitor.ServedShare[part], 1)
+                .Set(monitor.HeldShare[part], 1).Set(monitor.Depth[part], 1e6).Set(monitor.Delay[part], Hour / 2);
         }
 
         return harness;

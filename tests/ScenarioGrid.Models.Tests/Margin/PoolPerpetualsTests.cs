@@ -57,7 +57,9 @@ public class PoolPerpetualsTests
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.02).Step();
         Assert.Equal(1e6 * (0.02 - 0.002), Value(exchange.LatencyArbitrageLoss), 1e-3);
         harness.Set(exchange.Valuation.NamedMarketPrice, 1.0015).Step();
-        Assert.Equal(0, Value(exchange.LatencyArbitrageLoss));
+
+        // No new position pays its fees, and the open one gives back most of its gain.
+        Assert.Equal(1e6 * (1.0015 - 1.02), Value(exchange.LatencyArbitrageLoss), 1e-3);
     }
 
     [Fact]

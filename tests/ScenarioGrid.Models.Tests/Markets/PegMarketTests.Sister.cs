@@ -48,7 +48,7 @@ public partial class PegMarketTests
         {
             var market = new PegMarket(Terra with { SeigniorageTokenInitialPrice = new(price) });
             var harness = new Harness(
-                market, paths: 8, seconds: 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1);
+                market, paths: 8, seconds: 600).Set(market.UnderlyingPrice, 1).Set(GetBacking(market), 1);
             harness.Start().Set(market.MarketPrice.LogShift, -0.05).Step(72);
             harness.Set(market.MarketPrice.LogShift, 0).Step(6 * 24 * 9);
             return (market.SeigniorageTokenPrice.Span[0], market.PegRatio.Span[0]);

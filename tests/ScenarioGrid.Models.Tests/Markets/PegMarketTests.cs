@@ -48,7 +48,7 @@ public partial class PegMarketTests
     public void Unbacked_tokens_dilute_the_backing_with_which_a_bridge_started(double initial)
     {
         var (market, _) = Run(NoRun, ticks: 1, paths: 8, Hour, (m, h) => h
-            .Set(m.InitialBridgeBacking, initial).Set(m.BridgeBacking, initial - 0.1).Set(m.DilutingShare, 1));
+            .Set(m.InitialBridgeBacking, initial).Set(GetBacking(m), initial - 0.1).Set(m.DilutingShare, 1));
 
         Assert.Equal(initial / 1.1, market.Backing.Span[0], 1e-12);
     }
@@ -102,7 +102,7 @@ public partial class PegMarketTests
         // USDC in March 2023: 8.25 % of the reserve was inaccessible for 60 hours, and 5.85 % of the supply was
         // redeemed in one day.
         var market = new PegMarket(new() { RunImpact = new(impact) });
-        var harness = new Harness(market, 64, 600).Set(market.UnderlyingPrice, 1).Set(market.BridgeBacking, 1)
+        var harness = new Harness(market, 64, 600).Set(market.UnderlyingPrice, 1).Set(GetBacking(market), 1)
             .Start().Set(market.ReserveLoss, 0.0825);
         harness.Step(6 * 60, t => MarketRig.Draw(market.MarketPrice.Normal, harness, t));
         Assert.All(market.PegRatio.Span.ToArray(), x => Assert.InRange(x, 0.4, 0.95));
@@ -190,7 +190,7 @@ public partial class PegMarketTests
         double backing, double share, double ratio)
     {
         var p = NoRun with { PegVolatility = new(0), BridgedShare = new(share) };
-        var (market, _) = Run(p, ticks: 60, paths: 8, seconds: 86_400 / 2, (m, h) => h.Set(m.BridgeBacking, backing));
+        var (market, _) = Run(p, ticks: 60, paths: 8, seconds: 86_400 / 2, (m, h) => h.Set(GetBacking(m), backing));
 
         Assert.Equal(ratio, market.PegRatio.Span[0], 1e-6);
     }
@@ -204,7 +204,7 @@ public partial class PegMarketTests
     {
         var (market, _) = Run(
             NoRun, ticks: 72, paths: 8, seconds: 600,
-            (m, h) => h.Set(m.BridgeBacking, backing).Set(m.DilutingShare, dilutingShare));
+            (m, h) => h.Set(GetBacking(m), backing).Set(m.DilutingShare, dilutingShare));
 
         Assert.Equal(ratio, market.PegRatio.Span[0], 0.01);
     }
@@ -247,7 +247,9 @@ public partial class PegMarketTests
         PegMarket.Parameters p, int ticks, int paths, double seconds, Action<PegMarket, Harness>? set = null) =>
         MarketRig.Run(new PegMarket(p), ticks, paths, seconds, (m, h) =>
         {
-            h.Set(m.UnderlyingPrice, 1).Set(m.BridgeBacking, 1);
+            h.Set(m.UnderlyingPrice, 1).Set(GetBacking(m), 1);
             set?.Invoke(m, h);
         });
+
+    private static Lane GetBacking(PegMarket market) => market.BridgedRedemptions.BridgeTransfers.BridgeBacking;
 }

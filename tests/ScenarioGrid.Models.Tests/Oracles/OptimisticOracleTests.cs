@@ -92,9 +92,9 @@ public class OptimisticOracleTests
         var unwatched = PerfectWatcher.Disputes with { FraudRate = new(100_000), Watchers = new(0) };
         var p = PerfectWatcher with { Disputes = unwatched };
         var (oracle, harness) = Run(p);
-        harness.Set(oracle.Lendable[0], 0).Set(oracle.Lendable[1], 0).Step(100);
+        harness.Set(oracle.FalsePriceLoans.Lendable[0], 0).Set(oracle.FalsePriceLoans.Lendable[1], 0).Step(100);
         Assert.Equal(0, oracle.FalseAccepted.Mean());
-        harness.Set(oracle.Lendable[0], 1e9).Step(100);
+        harness.Set(oracle.FalsePriceLoans.Lendable[0], 1e9).Step(100);
         Assert.Equal(1, oracle.FalseAccepted.Mean());
     }
 
@@ -102,8 +102,8 @@ public class OptimisticOracleTests
     {
         var oracle = new OptimisticOracle(p);
         var harness = new Harness(oracle, paths, Minute).Set(oracle.MarketPrice, 100).Set(oracle.ChainIsUp, 1)
-            .Set(oracle.Disputes.ParentInclusion, 1).Set(oracle.Disputes.ParentBlocks, Minute / BlockTime)
-            .Set(oracle.Lendable[0], 6e6).Set(oracle.Lendable[1], 4e6);
+            .Set(oracle.Disputes.ParentInclusion, 1).Set(oracle.Disputes.ParentBlocks, Minute / BlockTime);
+        harness.Set(oracle.FalsePriceLoans.Lendable[0], 6e6).Set(oracle.FalsePriceLoans.Lendable[1], 4e6);
         return (oracle, harness.Start());
     }
 }

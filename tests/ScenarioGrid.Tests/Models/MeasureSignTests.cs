@@ -10,8 +10,8 @@ public class MeasureSignTests
     /// <summary>Losses and costs net of gains, which are negative for a gain.</summary>
     private static readonly string[] NetLosses =
     [
-        "ammLvr", "bonusPaid", "cost", "expectedCost", "lossVersusRebalancing", "lost", "makersLoss", "netLoss",
-        "providerLoss", "saleCost", "shortfall", "tradingCost",
+        "ammLvr", "bonusPaid", "cost", "expectedCost", "latencyArbitrageLoss", "lossVersusRebalancing", "lost",
+        "makersLoss", "netLoss", "providerLoss", "saleCost", "shortfall", "tradingCost",
     ];
 
     /// <summary>Gains and balances net of losses, and figures with a direction. None is named like a loss.</summary>

@@ -46,7 +46,7 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
     public Lane<Second> ChainFinality { get; } = Lane.Input<Second>("chain.finalityDelay", fallback: 960);
 
     /// <summary>Time for which the finality of the source chain has stalled.</summary>
-    public Lane<Second> FinalityStall { get; } = Lane.Input<Second>("chain.stallTime?", fallback: 0);
+    public Lane<Second> FinalityStall { get; } = Lane.Input<Second>("chain.stallTime", fallback: 0);
 
     /// <summary>Time until a block was final when the source chain last finalised blocks.</summary>
     public Lane<Second> UsualFinality { get; } = Lane.State<Second>();

@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Routing;
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Time;
 
@@ -165,16 +166,18 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
 /// stricter.
 /// </para>
 /// <para>
-/// Value that a rebalancer or a treasury sends joins the same queue, and always counts as an outflow. These senders
-/// split their transfers, so the governor holds none as large.
+/// Value that other instances send joins the same queue, and always counts as an outflow. These senders split their
+/// transfers, so the governor holds none as large. Holders who redeem the bridged token are part of a run, so the
+/// additional requests of the run are lower by their redemptions.
 /// </para>
 /// <para>Source: wormhole-foundation/wormhole at 640e184 (governor). The rest is derived for this model.</para>
 /// </remarks>
-[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers. Its gas price does not.")]
+[Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers. Its gas price does not. A "
+    + "theft from a rollup takes the same share of the escrow.")]
 [Slot("market", "Market of the locked asset, not of the bridged token. Its price moves the value locked and the claims "
     + "alike, so a crash does not lower the backing. Without it, the bridge locks dollars.")]
-[Slot("rollup", "Source rollup, for whose finality transfers wait. Its thefts do not reach the bridge's escrow. To "
-    + "follow them, name the rollup as the bridge of a peg-market.")]
+[Slot("rollup", "Source rollup, for whose finality transfers wait. They stop while it is down, and a theft from it "
+    + "takes the same share of the escrow.")]
 public sealed class Escrow(EscrowParameters p) : Part
 {
     private const int HoldHours = 24;
@@ -200,7 +203,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     public DayWindow Large { get; } = new();
 
     /// <summary>Transfers of other instances.</summary>
-    public Senders Senders { get; } = new();
+    public Senders Senders { get; } = new(p.Tvl / p.InitialBacking, p.InitialBacking);
 
     /// <summary>The nodes through which the bridge observes the chains.</summary>
     public Hosting Hosting { get; } = new();
@@ -208,14 +211,14 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Deposits on the source chain.</summary>
     public Confirmations Confirmations { get; } = new(p.Confirmations);
 
-    /// <summary>The pause after a theft, which may be permanent.</summary>
-    public Closure Closure { get; } = new(p.PauseTime);
-
     /// <summary>Delays of withdrawals, and their cost.</summary>
     public Waits Waits { get; } = new(p.CapitalCost, p.TransferSize);
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>The waits of all requests, weighted by their value.</summary>
+    public MeanWait MeanWait { get; } = new();
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>The claim holders' shortfall and the insurance that covers it.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
@@ -228,6 +231,15 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Time to finality of the source rollup, if the source is a rollup.</summary>
     public Lane<Second> RollupFinality { get; } = Lane.Input<Second>("rollup.finalityDelay", 0);
+
+    /// <summary>True while the source rollup operates.</summary>
+    public FlagLane RollupIsOperating { get; } = FlagLane.Input("rollup.isOperating", fallback: true);
+
+    /// <summary>Thefts from the source chain.</summary>
+    public InheritedLoss ChainLoss { get; } = new("chain");
+
+    /// <summary>Thefts from the source rollup.</summary>
+    public InheritedLoss RollupLoss { get; } = new("rollup");
 
     /// <summary>Time to finality of the source rollup when transfers last ran.</summary>
     public Lane<Second> UsualRollupFinality { get; } = Lane.State<Second>();
@@ -275,15 +287,13 @@ public sealed class Escrow(EscrowParameters p) : Part
     /// <summary>Publicly known backing ratio. It reflects a theft only after the theft is detected.</summary>
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
-    /// <summary>Backing at the start, published for the market of the bridged token.</summary>
-    [Bounds(0, 1)] public Lane<Fraction> InitialBacking { get; } = Lane.Output<Fraction>(p.InitialBacking);
-
     /// <summary>Stolen value divided by the value locked at the start.</summary>
     [Cumulative]
     [Bounds(0)] public Lane<Fraction> LossRate { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
-    /// <summary>Time until a withdrawal arrives, including finality, signing, holds, stoppages and queueing.</summary>
+    /// <summary>Mean time until a dollar arrives, including finality, signing, holds, stoppages and queueing.</summary>
     [CensoredWhen(Closure.Flag)]
+    [MeanOver(MeanWait.Weight, Total = MeanWait.Total)]
     [Bounds(0)] public Lane<Second> Delay { get; } = Lane.Output<Second>(0, Aggregation.Mean);
 
     /// <summary>Longest delay of a withdrawal, including the foreseeable wait beyond the horizon.</summary>
@@ -346,6 +356,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         Minted[i] = p.Tvl / p.InitialBacking;
         Backing[i] = p.InitialBacking;
         KnownBacking[i] = Backing[i];
+        Condition.HeldShare[i] = Backing[i];
         InsuranceCover.Shortfall[i] = Minted[i] - Locked[i];
         PreviousPrice[i] = Price[i];
         InheritBacklog(i);
@@ -382,11 +393,17 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>
-    /// Applies thefts through bugs, hostile upgrades and any stolen keys. Returns the paths on which one is stopped.
+    /// Applies thefts at the source, and through bugs, hostile upgrades and any stolen keys. Returns the paths on which
+    /// one is stopped.
     /// </summary>
     /// <remarks>A theft uses the whole allowance, so it clears <paramref name="isOpen"/> for other thieves.</remarks>
     public Mask Drain(in Tick tick, int i, Theft theft, ref Mask isOpen, in Intrusion keys = default)
     {
+        var lostAtSource = Locked[i] * Vec.Max(ChainLoss.Step(i), RollupLoss.Step(i));
+        RealiseLoss(i, lostAtSource);
+        ScenarioLoss[i] += lostAtSource;
+        theft.StolenFunds.Add(i, lostAtSource);
+
         var intrusion = ContractBugs.Step(tick, i).Combine(keys);
         var target = new Theft.Target(Locked[i], OutflowLimit, isOpen & ChainIsUp[i], Halted.IsOn(i));
         var outcome = theft.Step(tick, i, intrusion with { IsOwner = intrusion.IsOwner & ChainIsUp[i] }, target);
@@ -448,7 +465,8 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>Pauses the bridge after a theft.</summary>
-    public void Pause(int i, Mask where) => PauseRemaining[i] = Closure.Pause(i, where, PauseRemaining[i]);
+    public void Pause(int i, Mask where) =>
+        PauseRemaining[i] = Condition.Pause(p.PauseTime, where, PauseRemaining[i], i);
 
     /// <summary>
     /// Processes the tick's transfers on paths where they can be verified. Arrivals use one random draw.
@@ -464,9 +482,9 @@ public sealed class Escrow(EscrowParameters p) : Part
     {
         Confirmations.Observe(i, ChainIsUp[i]);
         IsPaused[i] = (PauseRemaining[i] > 0) | Halted.IsOn(i);
-        var isRunning = !IsPaused[i] & ChainIsUp[i] & isServed & !Confirmations.IsStalled(i);
+        var isRunning = !IsPaused[i] & ChainIsUp[i] & RollupIsOperating[i] & isServed & !Confirmations.IsStalled(i);
         var up = isRunning & (signers?.HadQuorum(i, tick.Seconds) ?? true);
-        OperatingStatus.IsOperating[i] = isRunning;
+        Condition.IsOperating[i] = isRunning;
         var stallAge = signers?.StallAge[i] ?? Vec.Zero;
         Downtime[i] = Vec.Select(up, Vec.Min(signers?.StalledSeconds[i] ?? Vec.Zero, tick.Seconds), tick.Seconds);
         var arrivals = tick.Words(draw, i);
@@ -477,10 +495,7 @@ public sealed class Escrow(EscrowParameters p) : Part
         Entered[i] += arrived;
         var openingQueue = Ready[i] + AwaitingLimiter[i];
         Ready[i] += Large.RemoveExpired(i);
-        var coveredShare = InsuranceCover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
-        var demandMultiplier = 1 + _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
-        var multiple = demandMultiplier * Vec.Max(OutflowMultiple[i], 0);
-        var demand = WithdrawalDemand.Draw(tick, i, multiple, arrivals.Uniform1);
+        var demand = WithdrawalDemand.Draw(tick, i, GetDemandMultiple(tick, i), arrivals.Uniform1);
         var notRequested = Vec.Max(Minted[i] - AwaitingLimiter[i] - Ready[i] - Large.Sum[i], 0);
         var sent = Senders.Admit(i, notRequested);
         var byUsers = Vec.Min(demand.Value, notRequested - sent);
@@ -509,6 +524,7 @@ public sealed class Escrow(EscrowParameters p) : Part
             StallAge = stallAge,
             LongestStall = signers?.LongestStall[i] ?? Vec.Zero,
         };
+        Condition.ServedShare[i] = (fitsBucket & !lacksFunds).ToIndicator();
         PublishWaits(tick, i, new Waits.Demand(requested, joined, Ready[i] + AwaitingLimiter[i]), service);
         DelayMax[i] = Vec.Max(DelayMax[i], service.TransitTime + burstWait);
         Senders.Release(i, sent, (notHeld, Ready[i] + AwaitingLimiter[i]), GetPayoutRatio(i), service.TransitTime);
@@ -526,10 +542,20 @@ public sealed class Escrow(EscrowParameters p) : Part
     {
         var minted = Vec.Max(Minted[i], 1e-300);
         Backing[i] = Vec.Select(Minted[i] > 0, Vec.Min(Locked[i] / minted, 1), 1);
+        Condition.HeldShare[i] = Backing[i];
         KnownBacking[i] = Vec.Select(isHidden, KnownBacking[i], Backing[i]);
         InsuranceCover.Shortfall[i] = Minted[i] * (1 - (tick.IsLast ? Backing[i] : KnownBacking[i]));
         LossRate[i] = stolen * (p.Tvl > 0 ? 1 / p.Tvl : 0);
         RunningCost[i] = Hosting.Pay(i);
+    }
+
+    /// <summary>Returns the demand of the bridge's own users as a multiple of the normal outflow.</summary>
+    private Vec GetDemandMultiple(in Tick tick, int i)
+    {
+        var coveredShare = InsuranceCover.CoverLeft[i] / Vec.Max(Minted[i], 1e-300);
+        var run = _runMultiplier * Vec.Max(1 - KnownBacking[i] - coveredShare, 0);
+        var redeemed = Senders.SentByHolders[i] / Math.Max(p.Outflow * tick.Seconds, 1e-9);
+        return (1 + Vec.Max(run - redeemed, 0)) * Vec.Max(OutflowMultiple[i], 0);
     }
 
     private void PublishWaits(in Tick tick, int i, in Waits.Demand demand, in Waits.Service service)
@@ -550,6 +576,9 @@ public sealed class Escrow(EscrowParameters p) : Part
         // Value beyond the claims waits for deposits. Like any stoppage of unknown length, it counts by its age.
         var excessAge = Senders.FollowExcess(tick, i);
         Delay[i] = waits.Delay + excessAge;
+        Condition.ServiceDelay[i] = Delay[i];
+        var requested = demand.Requested + Senders.ExcessChange[i];
+        MeanWait.Record(tick, i, requested, waits.Foreseen, waits.HeldUp + Senders.SentExcess[i], Delay[i]);
         DelayMax[i] = Vec.Max(waits.LongestDelay, Vec.Where(excessAge > 0, Delay[i]));
         LivenessCost[i] += waits.Cost + Senders.SentExcess[i] * (tick.Years * p.CapitalCost);
     }

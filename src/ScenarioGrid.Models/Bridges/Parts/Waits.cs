@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Parts.Routing;
 using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Bridges.Parts;
@@ -16,9 +17,9 @@ namespace ScenarioGrid.Models.Bridges.Parts;
 /// waiting cost = capitalCost * (value queued or held * time + value requested * transit time)
 /// </code>
 /// <para>
-/// Each second of an unforeseen stoppage delays every request in the queue by a second. Adding the age of the oldest
-/// therefore gives the right mean over time (Little's law). While the allowance still refills, only the age of the
-/// stoppage is added. A stoppage of unknown length counts until the horizon, and a forecast is at most a year.
+/// Each second of an unforeseen stoppage delays every request in the queue by a second, which the mean over the value
+/// requested counts (see <see cref="MeanWait"/>). While the allowance still refills, it delays only the requests made
+/// since it began. A stoppage of unknown length counts until the horizon, and a forecast is at most a year.
 /// </para>
 /// </remarks>
 /// <param name="capitalCost">Annual cost of capital.</param>
@@ -48,6 +49,12 @@ public sealed class Waits(double capitalCost, double ownValue) : Part
     /// <summary>Time since a pause of known length began.</summary>
     public Lane<Second> PauseAge { get; } = Lane.State<Second>();
 
+    /// <summary>Value that has joined the queue since payments stopped.</summary>
+    public Lane<Usd> JoinedInStoppage { get; } = Lane.State<Usd>();
+
+    /// <summary>Value that has joined the queue since a pause of known length began.</summary>
+    public Lane<Usd> JoinedInPause { get; } = Lane.State<Usd>();
+
     /// <summary>Follows the queue through one tick, and returns the delays and their cost.</summary>
     public Outcome Step(in Tick tick, int i, in Demand demand, in Service service, in Hold hold = default)
     {
@@ -69,9 +76,9 @@ public sealed class Waits(double capitalCost, double ownValue) : Part
         }
 
         var midway = new Forecast(service, 0.5 * (openingAllowance + service.Allowance), 0.5 * tick.Seconds);
-        var wait = midway.GetWait(0.5 * (openingQueue + demand.Queue) + ownValue)
-            + GetUnforeseenWait(tick, i, service, oldest);
-        var meanWait = (1 - hold.Share) * Vec.Max(wait, hold.MinWait) + hold.Share * (hold.Seconds + wait);
+        var forecast = midway.GetWait(0.5 * (openingQueue + demand.Queue) + ownValue);
+        var meanWait = hold.AddTo(forecast + GetUnforeseenWait(tick, i, service, oldest));
+        var foreseenWait = hold.AddTo(forecast + Vec.Where(!service.IsStopped, service.StallAge));
 
         // A held request joins the queue when its hold ends, so it misses a stoppage before then.
         var stoppage = Vec.Max(StoppageAge[i] + closing.Pause, service.LongestStall);
@@ -86,7 +93,23 @@ public sealed class Waits(double capitalCost, double ownValue) : Part
         var meanQueue = 0.5 * (Vec.Select(wasStopped & !service.IsStopped, afterRestart, openingQueue) + demand.Queue);
         var dollarSeconds = (meanQueue + hold.Value) * tick.Seconds + demand.Requested * service.TransitTime;
         var cost = dollarSeconds * (capitalCost / Tick.SecondsPerYear);
-        return new Outcome(service.TransitTime + meanWait, service.TransitTime + longest, cost);
+        return new Outcome(service.TransitTime + meanWait, service.TransitTime + longest, cost)
+        {
+            Foreseen = service.TransitTime + foreseenWait,
+            HeldUp = GetHeldUp(i, service, demand.Joined, meanQueue),
+        };
+    }
+
+    /// <summary>
+    /// Returns the tick's mean of the value that waits longer than its forecast because of a stoppage.
+    /// </summary>
+    private Vec GetHeldUp(int i, in Service service, Vec joined, Vec meanQueue)
+    {
+        JoinedInStoppage[i] = Vec.Where(service.IsStopped, JoinedInStoppage[i] + joined);
+        JoinedInPause[i] = Vec.Where(service.Pause > 0, JoinedInPause[i] + joined);
+        var isFull = service.Allowance >= FullShare * service.Capacity;
+        var stopped = Vec.Select(isFull, meanQueue, Vec.Min(meanQueue, JoinedInStoppage[i] - 0.5 * joined));
+        return Vec.Where(service.IsStopped, Vec.Max(stopped - Vec.Max(JoinedInPause[i] - 0.5 * joined, 0), 0));
     }
 
     /// <summary>Returns the tick's mean of the wait that no forecast included.</summary>
@@ -154,13 +177,24 @@ public sealed class Waits(double capitalCost, double ownValue) : Part
     /// <param name="Value">Mean value that waits outside the queue in the tick.</param>
     /// <param name="Share">Share of the requested value that is held before it joins the queue.</param>
     /// <param name="Seconds">Duration of that hold.</param>
-    public readonly record struct Hold(Vec MinWait, Vec Value, Vec Share = default, double Seconds = 0);
+    public readonly record struct Hold(Vec MinWait, Vec Value, Vec Share = default, double Seconds = 0)
+    {
+        /// <summary>Returns the mean wait with the holds, given the wait in the queue.</summary>
+        internal Vec AddTo(Vec wait) => (1 - Share) * Vec.Max(wait, MinWait) + Share * (Seconds + wait);
+    }
 
     /// <summary>The waits of one tick.</summary>
     /// <param name="Delay">Mean time from a request to its payment.</param>
     /// <param name="LongestDelay">Longest such time of any waiting request.</param>
     /// <param name="Cost">Cost of the waiting capital.</param>
-    public readonly record struct Outcome(Vec Delay, Vec LongestDelay, Vec Cost);
+    public readonly record struct Outcome(Vec Delay, Vec LongestDelay, Vec Cost)
+    {
+        /// <summary>Mean time from a request to its payment, without any stoppage of unknown length.</summary>
+        public Vec Foreseen { get; init; }
+
+        /// <summary>Mean value that such a stoppage delays in the tick.</summary>
+        public Vec HeldUp { get; init; }
+    }
 
     /// <summary>The remaining waits at some time within the tick, if nothing unforeseen happens.</summary>
     private readonly struct Forecast

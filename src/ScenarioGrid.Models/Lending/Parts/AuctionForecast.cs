@@ -65,7 +65,7 @@ internal sealed class AuctionForecast(Auctions.Parameters p, Liquidators.Paramet
     private AuctionOutcome ComputeEnglish(
         double window, Liquidators liquidators, in AuctionBacklog backlog, in ExpectedBids bids, int i)
     {
-        var blocks = Vec.Max(backlog.Vaults / keepers.LiquidationsPerBlock, 1);
+        var blocks = Vec.Max(backlog.Vaults / liquidators.KeeperBidding.BlockSpace.GetRoundCapacity(i), 1);
         var fundedShare = Vec.Min(keepers.KeeperCapital / liquidators.DebtCost(i) * blocks / backlog.Tab, 1);
         var bidders = p.Bidders * fundedShare * liquidators.KeeperBidding.SufficientBidShare(i)
             * liquidators.Keepers.ReactionProbability(window, i);

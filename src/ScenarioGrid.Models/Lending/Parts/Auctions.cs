@@ -266,6 +266,9 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Number of full blocks that it takes to start the auctions of each batch.</summary>
     public Lane<Block> AuctionBlocks { get; } = Lane.State<Block>(0, Batches);
 
+    /// <summary>Number of vaults that were seized for each batch.</summary>
+    public Lane<Count> AuctionVaults { get; } = Lane.State<Count>(0, Batches);
+
     /// <summary>Market price at the end of the latest tick with open auctions.</summary>
     public Lane<UsdPerToken> PreviousMarketPrice { get; } = Lane.State<UsdPerToken>(1);
 
@@ -324,13 +327,13 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
     /// <summary>Returns the number of vaults that were seized for the open batches.</summary>
     internal Vec GetVaultCount(int i)
     {
-        var blocks = Vec.Zero;
+        var vaults = Vec.Zero;
         for (var batch = 0; batch < Batches; batch++)
         {
-            blocks += Vec.Where(AuctionLot[batch, i] > 0, AuctionBlocks[batch, i]);
+            vaults += Vec.Where(AuctionLot[batch, i] > 0, AuctionVaults[batch, i]);
         }
 
-        return blocks * keepers.LiquidationsPerBlock;
+        return vaults;
     }
 
     /// <summary>Returns the number of steps into which a period of a clip auction is divided.</summary>
@@ -359,7 +362,7 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
         var unroundedLots = isClip ? context.Positions : context.Seized * (1 / p.LotSize);
         var lots = Vec.Where(pending, Vec.Max(Vec.Floor(unroundedLots + 0.5), 1));
         var tab = context.Absorbed * (1 + penalty);
-        var blocks = context.Positions / keepers.LiquidationsPerBlock;
+        var blocks = context.Positions / context.RoundCapacity;
         InAuction[i] += tab;
         AuctionsOpen[i] += lots;
         if (isClip)
@@ -403,6 +406,8 @@ public sealed class Auctions(Auctions.Parameters p, Liquidators.Parameters keepe
             AuctionCount[batch, i] += Vec.Where(joins, lots);
             ref var batchBlocks = ref AuctionBlocks[batch, i];
             batchBlocks = Vec.Select(joins, Vec.Where(existingShare > 0, batchBlocks) + blocks, batchBlocks);
+            ref var vaults = ref AuctionVaults[batch, i];
+            vaults = Vec.Select(joins, Vec.Where(existingShare > 0, vaults) + context.Positions, vaults);
         }
     }
 

@@ -16,6 +16,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// next Q     = Q + requested - withdrawn
 /// </code>
 /// <para>
+/// The shock <c>liquidity-flight</c> and a rule's <c>liquidityFlow</c> add to the requests or to the deposits.
 /// Withdrawals are paid at par, so a loss falls on the remaining depositors, which gives them a reason to run.
 /// Withdrawals raise utilisation and therefore interest rates, so borrowers repay and depositors return. If r0 is 0,
 /// deposits arrive at the turnover rate as long as there is no loss. Withdrawal requests are never cancelled. Bad
@@ -28,7 +29,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </remarks>
 public sealed class Depositors(Depositors.Parameters p) : Part
 {
-    private readonly bool _isEnabled = p.HasFlows;
+    private readonly bool _hasOwnFlows = p.HasFlows;
 
     public sealed record Parameters : PartParameters, IConstrainedParameters
     {
@@ -57,6 +58,13 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         /// </summary>
         [Bounds(0, 0.99)] public Quantity<Fraction> LockInUtilisation { get; init; } = new(0.9);
 
+        /// <summary>
+        /// True if borrowers have taken the cash up to the kink of the rate curve at the start, within the borrow cap.
+        /// A curve below that in the file of assets is filled further, until it reaches the rate that borrowers paid.
+        /// </summary>
+        [DisplayName("reserves lent up to the kink")]
+        public bool FillToKink { get; init; }
+
         /// <summary>True if deposits change at all.</summary>
         internal bool HasFlows => DepositTurnover + DepositRunSpeed > 0;
 
@@ -72,6 +80,9 @@ public sealed class Depositors(Depositors.Parameters p) : Part
         }
     }
 
+    /// <summary>The flows that shocks and rules ask of the lender as a whole.</summary>
+    public DepositRequests DepositRequests { get; } = new();
+
     /// <summary>Deposits made this tick.</summary>
     [Inflow("usd")] public Lane<Usd> Deposited { get; } = Lane.State<Usd>();
 
@@ -86,7 +97,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     [Bounds(0, 1)] public Lane<Fraction> DepositFlight { get; } = Lane.Output<Fraction>(0, Aggregation.Max);
 
     public void Start(Loans loans, int i) =>
-        loans.LoanPool.SupplyRate[i] = _isEnabled ? loans.LoanPool.InitialSupplyRate : 0;
+        loans.LoanPool.SupplyRate[i] = _hasOwnFlows ? loans.LoanPool.InitialSupplyRate : 0;
 
     /// <summary>Processes the deposits and withdrawals of one tick.</summary>
     /// <remarks>
@@ -94,7 +105,7 @@ public sealed class Depositors(Depositors.Parameters p) : Part
     /// </remarks>
     public void ProcessFlows(in Tick tick, Loans loans, Vec inventoryLoss, int i)
     {
-        if (!_isEnabled)
+        if (!_hasOwnFlows && !DepositRequests.IsDriven)
         {
             return;
         }
@@ -110,10 +121,13 @@ public sealed class Depositors(Depositors.Parameters p) : Part
             + Vec.Max(unrealisedLoss - insured, 0);
         var lossShare = Vec.Where(uninsuredLoss > 0, Vec.Min(uninsuredLoss / deposits, 1));
         var requestedShare = GetRequestedShare(tick, GetRunRate(lossShare, pool.Utilisation[i]));
-        var newRequests = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0) * requestedShare;
+        var unqueued = Vec.Max(deposits - pool.QueuedWithdrawals[i], 0);
+        var flow = DepositRequests.LiquidityFlow[i] / loans.DebtUnitPrice(i);
+        var asked = DepositRequests.TakeChange(i) * unqueued + flow;
+        var newRequests = Vec.Min(unqueued * requestedShare + Vec.Max(-asked, 0), unqueued);
         var isUp = loans.IsUp(i);
         var offered = GetNewDeposits(tick, lossShare, pool.SupplyRate[i], pool.InitialSupplyRate, pool.InitialDeposits);
-        Deposited[i] = Vec.Where(isUp & !loans.Frozen.IsOn(i), offered);
+        Deposited[i] = Vec.Where(isUp & !loans.Frozen.IsOn(i), offered + Vec.Max(asked, 0));
         var queued = pool.QueuedWithdrawals[i];
         var requested = Vec.Select(sharedLoss > 0, Vec.Min(queued, deposits), queued) + newRequests;
         var payable = Vec.Max(Vec.Min(pool.Cash[i] + Deposited[i], deposits - uncovered), 0);

@@ -1,6 +1,6 @@
 namespace ScenarioGrid.Models.Lending.Parts;
 
-/// <summary>The claims of a lender with several assets on the depth of its venues.</summary>
+/// <summary>The claims of a lender with several assets on the depth of its venues and on block space.</summary>
 /// <remarks>
 /// The lender claims depth to sell the collateral, and to buy the debts, of the rows that are liquidatable at this
 /// tick's prices or whose owners have reason to sell. The claims precede the step, so the rows are valued here.
@@ -27,9 +27,10 @@ internal sealed class FactorClaims(MultiAssetLoans loans, bool borrowersSell)
         Array.Clear(_sales);
         Array.Clear(_purchases);
         loans.ReviewSchedule.Preview(_moves, _dueRows, i);
+        var accounts = Vec.Zero;
         foreach (var (row, isDue) in _dueRows)
         {
-            AddRow(Load(row, isDue, i), i);
+            accounts += AddRow(Load(row, isDue, i), i);
         }
 
         for (var factor = 0; factor < _sales.Length && sellsInventory.Any; factor++)
@@ -41,6 +42,7 @@ internal sealed class FactorClaims(MultiAssetLoans loans, bool borrowersSell)
         }
 
         var isUp = loans.IsUp(i);
+        loans.KeeperBidding.BlockSpace.Claim(tick, Vec.Where(isUp, accounts), i);
         for (var factor = 0; factor < Factors.Markets.Count; factor++)
         {
             var market = Factors.Markets[factor];
@@ -90,7 +92,8 @@ internal sealed class FactorClaims(MultiAssetLoans loans, bool borrowersSell)
         return position;
     }
 
-    private void AddRow(in RowPosition position, int i)
+    /// <summary>Adds the trades of a row, and returns the number of its accounts that await keepers.</summary>
+    private Vec AddRow(in RowPosition position, int i)
     {
         var ownersSell = borrowersSell ? loans.RowBorrowers.WantsToAct(position, i) : false;
         var trades = (position.IsLiquidatable | ownersSell) & Factors.AreAccepted(position.Legs, i);
@@ -104,5 +107,7 @@ internal sealed class FactorClaims(MultiAssetLoans loans, bool borrowersSell)
             _sales[leg.Factor] += Vec.Where(trades, collateral - swapped);
             _purchases[leg.Factor] += Vec.Where(trades, debt - swapped);
         }
+
+        return Vec.Where(trades & position.IsLiquidatable, loans.BookRows.RowAccounts[position.Index, i]);
     }
 }

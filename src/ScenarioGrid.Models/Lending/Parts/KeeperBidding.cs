@@ -22,6 +22,9 @@ public sealed class KeeperBidding(Liquidators.Parameters p) : Part
     /// <summary>Reaction time, inclusion and gas cost of the keepers.</summary>
     public Keepers Keepers { get; } = new(p.Keepers, "gateway.criticalDelay");
 
+    /// <summary>The lender's share of the chain's block space.</summary>
+    public BlockSpace BlockSpace { get; } = new(p);
+
     /// <summary>Probability that a bid under the chain's fixed bidding rule is included.</summary>
     public Lane<Fraction> StaticInclusion { get; } = Lane.Input<Fraction>("chain.staticInclusion", fallback: 1);
 

@@ -31,6 +31,9 @@ public struct LiquidationContext
     /// <summary>Gas cost of one liquidation.</summary>
     public Vec GasCost;
 
+    /// <summary>Number of liquidations that fit into one round.</summary>
+    public Vec RoundCapacity;
+
     /// <summary>Number of liquidations that still fit into this tick's blocks.</summary>
     public Vec RemainingBlockCapacity;
 

@@ -39,9 +39,9 @@ public enum KeeperGasPolicy
 /// </remarks>
 [Slot(
     "chain",
-    "Chain on which liquidations compete for gas. Its halts stop the protocol, and its gas price and congestion "
-    + "slow keepers. Its reorganisations and a theft from a rollup do not reach the loans or deposits. Without it, "
-    + "liquidations meet no congestion or halt.")]
+    "Chain on which liquidations compete for gas. Its lenders share its block space, its halts stop the protocol, and "
+    + "its gas price and congestion slow keepers. Its reorganisations and a theft from a rollup do not reach the loans "
+    + "or deposits. Without it, liquidations meet no congestion or halt.")]
 [Slot(
     "gateway",
     "Service through which keepers reach the chain. Its delay and rejections slow them, and its outage stops them. "
@@ -62,12 +62,13 @@ public sealed class Liquidators(Liquidators.Parameters p) : KeeperSales("router"
         public Quantity<Usd> KeeperCapital { get; init; } = new(50e6);
 
         /// <summary>
-        /// Maximum number of liquidations in a block in which keepers act (30M gas / 350k). They react again for each
-        /// block, so a keeperLatency of one block leaves 37 % of the blocks unused. A fraction is a partial
-        /// liquidation.
+        /// The lender's own limit on the liquidations in a block in which keepers act. With none, only its share of the
+        /// chain's gas limits them, or 85 without a chain (30M gas / 350k). Keepers react again for each block, so a
+        /// keeperLatency of one block leaves 37 % of the blocks unused. A fraction is a partial liquidation.
         /// </summary>
-        [Bounds(0.1, 10_000), Uncertain("slower keepers", AdverseDirection.Lower)]
-        public Quantity<Count> LiquidationsPerBlock { get; init; } = new(85);
+        [Bounds(0.1, 10_000, AllowsNone = true), Uncertain("slower keepers", AdverseDirection.Lower)]
+        [RiskTerm(Looser.Neither)]
+        public Quantity<Count> LiquidationsPerBlock { get; init; } = new(Quantity.None);
 
         /// <summary>Policy by which keepers set the gas price of their transactions.</summary>
         public KeeperGasPolicy GasPolicy { get; init; }

@@ -12,6 +12,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
 
     public LoanPool LoanPool { get; } = new(p.LoanPool, rules, p.Borrowers.Debt);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     public Caps Caps { get; } = new(p.Caps);
 
     public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
@@ -124,6 +127,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     /// </summary>
     [Bounds(0, 1)] public Lane<Fraction> BorrowLimit { get; } = Lane.Output<Fraction>();
 
+    /// <summary>Oracle price of the collateral that attackers pledge.</summary>
+    public Lane<UsdPerToken> PledgePrice { get; } = Lane.Output<UsdPerToken>();
+
     /// <summary>Loans granted to attackers in earlier ticks.</summary>
     public Lane<Usd> TotalAttackLoans { get; } = Lane.State<Usd>();
 
@@ -184,6 +190,14 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
         LoanPool.Waterfall.BadDebt[i] = LoanPool.BadDebtRealised[i];
         ShortfallShare[i] = LoanPool.BadDebtRealised[i] * (1 / _initialDebt);
         LoanPool.PublishUtilisation(debt, i);
+    }
+
+    /// <summary>Publishes the condition, once the tick's losses and withdrawals are known.</summary>
+    protected void PublishCondition(Mask isOperating, int i)
+    {
+        Condition.IsOperating[i] = isOperating;
+        Condition.ServedShare[i] = (!LoanPool.WithdrawalsBlocked[i]).ToIndicator();
+        Condition.HeldShare[i] = Vec.Clamp(1 - LoanPool.Haircut[i], 0, 1);
     }
 
     /// <summary>Withdraws the published terms on the paths where the market is frozen.</summary>

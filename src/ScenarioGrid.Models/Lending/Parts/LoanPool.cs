@@ -28,6 +28,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Largest share of the deposits that accumulated rounding errors can explain.</summary>
     private const double RoundingShare = 1e-9;
 
+    private readonly double _initialUtilisation =
+        rules.StartsAtKink ? Math.Max(p.InitialUtilisation, rules.Borrow.Kink) : p.InitialUtilisation;
+
     public sealed record Parameters : PartParameters
     {
         /// <summary>Initial balance of the insurance fund.</summary>
@@ -165,13 +168,13 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     public bool HasBackstopTokens { get; } = p.SafetyStake * p.SafetyShare + p.MintCapacity > 0;
 
     /// <summary>Initial deposits.</summary>
-    public double InitialDeposits { get; } = initialDebt / p.InitialUtilisation;
+    public double InitialDeposits => initialDebt / _initialUtilisation;
 
     /// <summary>Initial interest rate earned by depositors.</summary>
-    public Vec InitialSupplyRate => rules.SupplyRateAt(p.InitialUtilisation, rules.Borrow.At(p.InitialUtilisation));
+    public Vec InitialSupplyRate => rules.SupplyRateAt(_initialUtilisation, rules.Borrow.At(_initialUtilisation));
 
     public void Start(int i) =>
-        Start(initialDebt * (1 / p.InitialUtilisation - 1), initialDebt, p.InitialUtilisation, i);
+        Start(initialDebt * (1 / _initialUtilisation - 1), initialDebt, _initialUtilisation, i);
 
     /// <summary>Starts the pool with the given balances.</summary>
     internal void Start(double cash, double debt, double utilisation, int i)

@@ -49,6 +49,9 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// </summary>
     public double MinTotalRatio { get; init; }
 
+    /// <summary>True if borrowers have taken the cash up to the kink of the borrow rate at the start.</summary>
+    public bool StartsAtKink { get; init; }
+
     /// <summary>Order in which keepers take liquidatable accounts.</summary>
     public KeeperPriority KeeperPriority { get; init; } = KeeperPriority.Weakest;
 

@@ -1,7 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
-using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
@@ -99,9 +98,6 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     public Valuation Valuation { get; } = new();
 
     public PriceCheck PriceCheck { get; } = new(p.PriceCheck);
-
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
 
     /// <summary>Price at which the protocol values collateral.</summary>
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("oracle.price");
@@ -286,6 +282,27 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         Liquidators.ClaimSales(Vec.Where(IsOpen(i), offered + defending) + Vec.Where(IsUp(i), auctioned), i);
     }
 
+    /// <summary>
+    /// Claims block space for the positions that are liquidatable. Call it after <see cref="ClaimDepth"/>.
+    /// </summary>
+    /// <param name="tick">The tick.</param>
+    /// <param name="recoveryRatio">Collateral ratio below which healthy positions are also liquidatable, or 0.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void ClaimBlockSpace(in Tick tick, Vec recoveryRatio, int i)
+    {
+        var price = Price(i);
+        var health = Vec.Max(recoveryRatio * _rules.Threshold, 1);
+        var isAttackerWeak = AttackerCollateral[i] * price * _rules.Threshold < AttackerDebt[i] * health;
+        var positions = Vec.Where(isAttackerWeak, AttackerDebt[i] / AttackerPositionSize(i));
+        for (var row = 0; row < Borrowers.Rows && IsWeakerThan(health, row, price, i) is { Any: true } isWeak; row++)
+        {
+            var (collateral, debt, size) = Borrowers.GetCohort(row, i);
+            positions += Vec.Where(isWeak & (collateral > 0), debt / size);
+        }
+
+        Liquidators.KeeperBidding.BlockSpace.Claim(tick, Vec.Where(IsOpen(i), positions), i);
+    }
+
     /// <summary>Returns the collateral of the cohorts whose owners have reason to sell some of it.</summary>
     private Vec GetSellersCollateral(int i)
     {
@@ -450,6 +467,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
 
         var canAct = IsOpen(i) & rounds.Occur;
         Borrowers.ArrangeForKeepers(Price(i), canAct, i);
+        var roundCapacity = Liquidators.KeeperBidding.BlockSpace.GetRoundCapacity(i);
         return new()
         {
             CanAct = canAct,
@@ -457,7 +475,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
             Price = Price(i),
             MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
             GasCost = Liquidators.GasCost(i),
-            RemainingBlockCapacity = rounds.Count * _p.Liquidators.LiquidationsPerBlock,
+            RoundCapacity = roundCapacity,
+            RemainingBlockCapacity = rounds.Count * roundCapacity,
         };
     }
 
@@ -592,7 +611,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         }
 
         Liquidators.EndTick(tick, i);
-        OperatingStatus.IsOperating[i] = IsOpen(i);
+        PledgePrice[i] = OraclePrice[i];
         var debt = TotalDebt(i);
         var debtUnitPrice = DebtUnitPrice(i);
         Debt[i] = debt * debtUnitPrice;
@@ -612,6 +631,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         }
 
         LoanPool.PublishCover(debtUnitPrice, marketPrice / InitialPrice[i], i);
+        PublishCondition(IsOpen(i), i);
         if (tick.IsLast)
         {
             LoanPool.PublishPeaks(debtUnitPrice, marketPrice / InitialPrice[i], i);

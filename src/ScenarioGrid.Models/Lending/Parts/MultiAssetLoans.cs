@@ -1,6 +1,5 @@
 using System.Globalization;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Lending.Parts;
 
@@ -20,9 +19,9 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// </remarks>
 [Slot(
     "chain",
-    "Chain on which liquidations compete for gas. Its halts stop the protocol, and its gas price and congestion "
-    + "slow keepers. Its reorganisations and a theft from a rollup do not reach the loans or deposits. Without it, "
-    + "liquidations meet no congestion or halt.")]
+    "Chain on which liquidations compete for gas. Its lenders share its block space, its halts stop the protocol, and "
+    + "its gas price and congestion slow keepers. Its reorganisations and a theft from a rollup do not reach the loans "
+    + "or deposits. Without it, liquidations meet no congestion or halt.")]
 [Slot(
     "gateway",
     "Service through which keepers reach the chain. Its delay and rejections slow them, and its outage stops them. "
@@ -104,9 +103,6 @@ internal sealed class MultiAssetLoans : LoanMarket
 
     public PriceFactors PriceFactors { get; }
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
-
     public AssetCaps AssetCaps { get; }
 
     public AssetReserves AssetReserves { get; }
@@ -160,6 +156,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         AssetReserves.Start(i);
         PriceFactors.AttributeInitialLoss(LoanPool.BadDebtRealised[i], i);
         Losses.Start(i);
+        ReserveRuns.Start();
         KeeperBidding.Start(i);
         LiquidatableAtStart[i] = Book.LiquidatableDebt;
         UpdateBasketPrices(i);
@@ -344,7 +341,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         }
 
         PriceFactors.ReadVenues(tick, ref scan, _p.Liquidators.KeeperCapital, i);
-        scan.BlockCapacity = scan.Rounds.Count * _p.Liquidators.LiquidationsPerBlock;
+        scan.RoundCapacity = KeeperBidding.BlockSpace.GetRoundCapacity(i);
+        scan.BlockCapacity = scan.Rounds.Count * scan.RoundCapacity;
         scan.GasCost = keepers.Cost(i);
     }
 
@@ -409,7 +407,6 @@ internal sealed class MultiAssetLoans : LoanMarket
     {
         PriceFactors.End(tick, i);
         KeeperBidding.EndTick(tick, i);
-        OperatingStatus.IsOperating[i] = IsUp(i) & PriceFactors.PriceAccepted[i];
         PublishLosses(tick, PublishBalances(IsUp(i) & !IsLendingSuspended, i) + AssetReserves.UnlistedDebt[i], i);
 
         // In the last tick, the loss rates already include the loss on the inventory.
@@ -425,6 +422,7 @@ internal sealed class MultiAssetLoans : LoanMarket
 
         LoanPool.PublishCover(DebtBasketPrice[i], CollateralBasketPrice[i], i);
         AssetReserves.PublishHaircuts(i);
+        PublishCondition(IsUp(i) & PriceFactors.PriceAccepted[i], i);
         if (tick.IsLast)
         {
             Losses.PublishPeaks(CollateralBasketPrice[i], i);
@@ -513,7 +511,9 @@ internal sealed class MultiAssetLoans : LoanMarket
         BorrowLimit[i] = CapitalEfficiency[i];
         if (Book.AttackLine is { } line)
         {
-            var tokensPerUnit = factors.Markets[Book.GetFactor(line.Collateral)].TokensPerUnit[i];
+            var market = factors.Markets[Book.GetFactor(line.Collateral)];
+            var tokensPerUnit = market.TokensPerUnit[i];
+            PledgePrice[i] = market.OraclePrice[i];
             var (loanToValue, dollars) = CreditLines.PublishAttackTerms(line, LoanTiers, i);
             BorrowLimit[i] = Vec.Where(isOpen, loanToValue);
             Caps.SupplyRoom[i] = GetMaxDeposit(Book.Rows[line.Row], i) * tokensPerUnit;

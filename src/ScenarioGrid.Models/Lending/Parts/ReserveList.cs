@@ -29,7 +29,8 @@ internal sealed class ReserveList
         var debt = _file.All.Sum(reserve => reserve.Borrowed * reserve.Asset.Price);
         double GetSize(Reserve reserve) =>
             Math.Max(reserve.Borrowed / MinDebtShare, reserve.Supplied / MinDepositShare) * reserve.Asset.Price;
-        var material = _file.All.Where(reserve => IsLent(_file, reserve.Index)).OrderByDescending(GetSize)
+        LentInFiles = [.. _file.All.Select(reserve => reserve.Index).Where(asset => IsLent(_file, asset))];
+        var material = LentInFiles.Select(asset => _file.All[asset]).OrderByDescending(GetSize)
             .Where((reserve, rank) => rank == 0 || GetSize(reserve) >= debt).Take(MaxMaterial);
         Material = [.. material.Select(reserve => reserve.Index).Order()];
     }
@@ -37,17 +38,20 @@ internal sealed class ReserveList
     /// <summary>The reserves under the campaign's terms.</summary>
     public BookReserves Configured { get; }
 
+    /// <summary>The assets that lend under the terms of the files.</summary>
+    public int[] LentInFiles { get; }
+
     /// <summary>The assets that have measures. They depend on the files alone, like the ports of a kind.</summary>
     public int[] Material { get; }
 
     /// <summary>Share of the blocked withdrawals whose owners borrow other assets instead.</summary>
     public double ExitLoanShare { get; init; }
 
-    /// <summary>Returns the keys of the measures of the material assets.</summary>
-    public List<string> GetKeys()
+    /// <summary>Returns the keys of the ports of some assets.</summary>
+    public List<string> GetKeys(int[] assets)
     {
         var keys = _file.Book.GetMeasureKeys();
-        return [.. Material.Select(asset => keys[asset])];
+        return [.. assets.Select(asset => keys[asset])];
     }
 
     /// <summary>Returns true if an asset has loans or is offered for them.</summary>
@@ -97,7 +101,40 @@ internal sealed class ReserveList
             };
         }
 
-        return [.. _file.All.Select(Create)];
+        var setups = _file.All.Select(Create);
+        return [.. rules.StartsAtKink ? setups.Select(setup => FillToKink(setup, rules)) : setups];
+    }
+
+    /// <summary>Returns a reserve with loans after further borrowers, who never default, have taken cash.</summary>
+    private ReserveSetup FillToKink(ReserveSetup reserve, LoanRules rules)
+    {
+        if (reserve.Debt <= 0 || reserve.IsFrozen)
+        {
+            return reserve;
+        }
+
+        double GetUtilisation(RateCurve today, RateCurve curve)
+        {
+            var acceptedRate = today.At(Math.Max(reserve.Debt / reserve.Deposits, today.Kink))[0];
+            var excess = Math.Max(acceptedRate - (curve.Base + curve.Slope), 0);
+            return curve.Kink + (1 - curve.Kink) * (excess < curve.SlopeHigh ? excess / curve.SlopeHigh : 1);
+        }
+
+        // A lender of one asset accrues interest on its own curve, but a proposal changes the curve in the file.
+        var inFile = _file.All[reserve.Asset].Asset;
+        var configured = Configured.All[reserve.Asset].Asset;
+        var utilisation = Math.Max(
+            GetUtilisation(ApplyRates(rules, inFile).Borrow, reserve.Rules.Borrow),
+            GetUtilisation(inFile.Rates ?? rules.Borrow, configured.Rates ?? rules.Borrow));
+        var room = Math.Min(reserve.BorrowCap - (reserve.Debt - reserve.UnlistedDebt), reserve.Cash);
+        var lent = Math.Max(Math.Min(utilisation * reserve.Deposits - reserve.Debt, room), 0);
+        return reserve with
+        {
+            Cash = reserve.Cash - lent,
+            Debt = reserve.Debt + lent,
+            UnlistedDebt = reserve.UnlistedDebt + lent,
+            BorrowCap = reserve.BorrowCap - lent,
+        };
     }
 
     /// <summary>Returns the deposits of each asset that accounts with debt have pledged.</summary>

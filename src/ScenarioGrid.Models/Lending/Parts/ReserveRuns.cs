@@ -16,6 +16,10 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// once it reaches 0.1 % in a tick of at least 6 minutes, or proportionally less in a shorter tick. They also ask while
 /// earlier requests wait, and in the last tick. No request is dropped, and the deferred share vanishes with the tick.
 /// </para>
+/// <para>
+/// A shock or a rule acts on the reserve that it names. Otherwise a shock takes the same share of every reserve, and a
+/// rule's amount is divided by their initial deposits. Deposits that back no loan leave before spare collateral.
+/// </para>
 /// <para>Exit loans are never repaid voluntarily, and are liquidated like any other. Derived for this model.</para>
 /// </remarks>
 internal sealed class ReserveRuns : Part
@@ -29,13 +33,19 @@ internal sealed class ReserveRuns : Part
     private readonly MultiAssetLoans _loans;
     private readonly AssetReserves _reserves;
     private readonly SpareCollateral _spare;
-    private readonly bool _hasFlows;
+    private readonly bool _hasOwnFlows;
     private readonly double _initialDeposits;
     private readonly double _meanRate;
     private readonly double[] _initialRates;
 
     /// <summary>The unrealised loss in each asset, for the vector that is being advanced.</summary>
     private readonly Vec[] _openLosses;
+
+    /// <summary>The index of each asset in <see cref="Requests"/>, or -1.</summary>
+    private readonly int[] _requestIndices;
+
+    /// <summary>False while nothing can move any deposit, so that the reserves need not be examined.</summary>
+    private bool _hasFlows;
 
     public ReserveRuns(Depositors.Parameters p, MultiAssetLoans loans)
     {
@@ -48,11 +58,14 @@ internal sealed class ReserveRuns : Part
         _loans = loans;
         _reserves = loans.AssetReserves;
         _spare = new SpareCollateral(loans);
-        _hasFlows = p.HasFlows;
+        _hasOwnFlows = p.HasFlows;
         _initialRates = Array.ConvertAll(_reserves.All, GetInitialRate);
         _initialDeposits = _reserves.Lent.Sum(reserve => reserve.Deposits);
         _meanRate = _reserves.Lent.Sum(reserve => reserve.Deposits * GetInitialRate(reserve)) / _initialDeposits;
-        _openLosses = new Vec[_hasFlows ? _reserves.All.Length : 1];
+        _openLosses = new Vec[_reserves.All.Length];
+        var list = loans.Book.Reserves;
+        _requestIndices = [.. _reserves.All.Select(reserve => Array.IndexOf(list.LentInFiles, reserve.Asset))];
+        Requests = new PartMap<DepositRequests>(list.GetKeys(list.LentInFiles), _ => new DepositRequests());
         Depositors = new Depositors(p);
         AssetQueue = Lane.State<Usd>(0, _openLosses.Length);
         CollateralQueue = Lane.State<Usd>(0, _openLosses.Length);
@@ -62,6 +75,9 @@ internal sealed class ReserveRuns : Part
     }
 
     public Depositors Depositors { get; }
+
+    /// <summary>The flows that shocks and rules ask of each reserve that lends.</summary>
+    public PartMap<DepositRequests> Requests { get; }
 
     /// <summary>Withdrawals of each asset that wait for cash.</summary>
     public Lane<Usd> AssetQueue { get; }
@@ -81,6 +97,15 @@ internal sealed class ReserveRuns : Part
     /// <summary>Cumulative loans of other assets to depositors who could not withdraw.</summary>
     [Bounds(0)] public Lane<Usd> ExitLoans { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
+    public void Start()
+    {
+        _hasFlows = _hasOwnFlows || Depositors.DepositRequests.IsDriven;
+        for (var reserve = 0; reserve < Requests.Count; reserve++)
+        {
+            _hasFlows |= Requests[reserve].IsDriven;
+        }
+    }
+
     /// <inheritdoc cref="Depositors.ProcessFlows"/>
     public void ProcessFlows(in Tick tick, Vec inventoryLoss, int i)
     {
@@ -92,14 +117,19 @@ internal sealed class ReserveRuns : Part
         var pool = _loans.LoanPool;
         Array.Clear(_openLosses);
         _openLosses[_loans.Book.MainDebtAsset] = inventoryLoss;
-        var openLoss = _loans.RowShortfalls.SumAllRows(i, _openLosses) + inventoryLoss * _loans.DebtUnitPrice(i);
+
+        // Only depositors who decide for themselves look at the open losses.
+        var openLoss = _hasOwnFlows ? _loans.RowShortfalls.SumAllRows(i, _openLosses) : 0;
+        openLoss += inventoryLoss * _loans.DebtUnitPrice(i);
         var insured = pool.Insurance[i] + pool.Backstop[i] + pool.InsuranceCover.CoverLeft[i];
         var uninsuredShare = Vec.Where((openLoss > insured) & (openLoss > 0), 1 - insured / openLoss);
         Depositors.Deposited[i] = 0;
         Depositors.Withdrawn[i] = 0;
+        var change = Depositors.DepositRequests.TakeChange(i);
         foreach (var reserve in _reserves.Lent)
         {
-            ProcessFlows(tick, reserve, _openLosses[reserve.Asset] * uninsuredShare, i);
+            var asked = TakeAskedFlow(reserve, change, i);
+            ProcessFlows(tick, reserve, _openLosses[reserve.Asset] * uninsuredShare, asked, i);
         }
 
         var cash = pool.Cash[i] + Depositors.Deposited[i];
@@ -113,14 +143,28 @@ internal sealed class ReserveRuns : Part
         Publish(i);
     }
 
-    private void ProcessFlows(in Tick tick, ReserveSetup reserve, Vec openLoss, int i)
+    /// <summary>Returns the net deposit that shocks and rules ask of a reserve, given the lender's change.</summary>
+    private Vec TakeAskedFlow(ReserveSetup reserve, Vec change, int i)
+    {
+        var dollars = Depositors.DepositRequests.LiquidityFlow[i] * (reserve.Deposits / _initialDeposits);
+        if (_requestIndices[reserve.Asset] is >= 0 and var index)
+        {
+            change = (1 + change) * (1 + Requests[index].TakeChange(i)) - 1;
+            dollars += Requests[index].LiquidityFlow[i];
+        }
+
+        var unqueued = Vec.Max(_reserves.AssetDeposits[reserve.Asset, i] - AssetQueue[reserve.Asset, i], 0);
+        return change * unqueued + dollars / _loans.PriceFactors.MarketRatio[reserve.Factor, i];
+    }
+
+    private void ProcessFlows(in Tick tick, ReserveSetup reserve, Vec openLoss, Vec asked, int i)
     {
         var asset = reserve.Asset;
         var deposits = _reserves.AssetDeposits[asset, i];
         var deficit = reserve.Rules.BadDebt == BadDebtRule.Socialised ? 0 : _reserves.AssetDeficit[asset, i];
         var lossShare = Vec.Where(deficit + openLoss > 0, Vec.Min((deficit + openLoss) / deposits, 1));
         var utilisation = _reserves.GetUtilisation(reserve, i);
-        var spare = AddRequests(tick, asset, Depositors.GetRunRate(lossShare, utilisation), i);
+        var spare = AddRequests(tick, asset, Depositors.GetRunRate(lossShare, utilisation), Vec.Max(-asked, 0), i);
         var requested = AssetQueue[asset, i];
 
         // A rise from a rate near zero would attract unbounded deposits, so it is compared with the lender's mean.
@@ -128,6 +172,7 @@ internal sealed class ReserveRuns : Part
         var rate = _reserves.GetSupplyRate(reserve, utilisation, reserve.Rules.Borrow.At(utilisation), i) + offset;
         var initiallyFree = reserve.IsFrozen ? 0 : Math.Max(reserve.Deposits - reserve.Collateral, 0);
         var offered = Depositors.GetNewDeposits(tick, lossShare, rate, _initialRates[asset] + offset, initiallyFree);
+        offered += Vec.Max(asked, 0);
 
         var isUp = _loans.IsUp(i);
         var room = reserve.HoldsCollateral ? _loans.AssetCaps.GetRoom(asset, i) : double.PositiveInfinity;
@@ -148,7 +193,7 @@ internal sealed class ReserveRuns : Part
 
     /// <summary>Adds the requests of a tick to an asset's queue.</summary>
     /// <returns>The spare collateral, which is only measured if it is needed.</returns>
-    private Vec AddRequests(in Tick tick, int asset, Vec runRate, int i)
+    private Vec AddRequests(in Tick tick, int asset, Vec runRate, Vec asked, int i)
     {
         static Vec Grow(Vec queue, Vec total, Vec share) => Vec.Min(queue, total) + Vec.Max(total - queue, 0) * share;
 
@@ -156,11 +201,14 @@ internal sealed class ReserveRuns : Part
         var unpledged = _reserves.AssetDeposits[asset, i] - _reserves.AssetCollateral[asset, i];
         var ofOthers = Vec.Max(AssetQueue[asset, i] - ofBorrowers, 0);
         ofOthers = Grow(ofOthers, Vec.Max(unpledged, 0), Depositors.GetRequestedShare(tick, runRate));
+        var askedOfOthers = Vec.Clamp(unpledged - ofOthers, 0, asked);
+        var askedOfBorrowers = asked - askedOfOthers;
+        ofOthers += askedOfOthers;
 
         var spare = Vec.Zero;
         var run = DeferredRun[asset, i] + runRate * tick.Years;
         var maxDeferred = tick.IsLast ? 0 : MaxDeferredShare * Math.Min(tick.Seconds / FullDeferralTick, 1);
-        var isDue = (run > maxDeferred) | (ofBorrowers > 0);
+        var isDue = (run > maxDeferred) | (ofBorrowers + askedOfBorrowers > 0);
         DeferredRun[asset, i] = Vec.Where(!isDue, run);
         if (isDue.Any)
         {
@@ -168,6 +216,7 @@ internal sealed class ReserveRuns : Part
             spare = _spare.Measure(asset, i);
             var available = Vec.Clamp(spare + unpledged, 0, spare);
             ofBorrowers = Grow(ofBorrowers, available, Vec.Where(isDue, -LaneMath.Expm1(-run)));
+            ofBorrowers += Vec.Clamp(available - ofBorrowers, 0, askedOfBorrowers);
         }
 
         AssetQueue[asset, i] = ofOthers + ofBorrowers;

@@ -32,6 +32,9 @@ internal struct RowScan
     /// <summary>Number of liquidations that still fit into this tick's blocks.</summary>
     public Vec BlockCapacity;
 
+    /// <summary>Number of liquidations that fit into one round.</summary>
+    public Vec RoundCapacity;
+
     /// <summary>Gas cost of one liquidation in dollars.</summary>
     public Vec GasCost;
 

@@ -1,6 +1,5 @@
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models.Parts.Credit;
-using ScenarioGrid.Models.Parts.Services;
 
 namespace ScenarioGrid.Models.Margin.Parts;
 
@@ -52,8 +51,8 @@ public sealed class ClearingHouse : Part
 
     public Liquidations Liquidations { get; }
 
-    /// <summary>Availability to users.</summary>
-    public OperatingStatus OperatingStatus { get; } = new();
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>Share of the insurance fund that is permanently lost to an external event, such as theft.</summary>
     public Lane<Fraction> ReserveLoss { get; } = Lane.StressInput<Fraction>(0);
@@ -182,15 +181,16 @@ public sealed class ClearingHouse : Part
 
         Keepers.EndTick(tick, i);
         PublishMeasures(tick, i);
+        Condition.HeldShare[i] = 1 - LossAllocation.Haircut[i];
     }
 
     private void CheckPrices(in Tick tick, int i)
     {
-        OperatingStatus.IsOperating[i] = Keepers.IsOpen(i);
+        Condition.IsOperating[i] = Keepers.IsOpen(i);
         foreach (var market in _markets)
         {
             market.PriceCheck.Update(tick, i);
-            OperatingStatus.IsOperating[i] &= market.PriceCheck.IsAccepted(i);
+            Condition.IsOperating[i] &= market.PriceCheck.IsAccepted(i);
         }
 
         Accounts.ReadPrices(i);

@@ -80,12 +80,15 @@ public sealed class PoolPositions(MarginBook? book, double maintenanceMargin, do
     }
 
     /// <summary>Liquidates the rows that are below their maintenance margin at the oracle price.</summary>
+    /// <remarks>
+    /// Their losses beyond their margin, at the market price, are added to <paramref name="badDebt"/>.
+    /// </remarks>
     /// <returns>The profit that the pool must pay their owners, and the fees that it receives.</returns>
     public (Vec Profit, Vec Fees) Liquidate(
-        Vec oraclePrice, Vec marketPrice, Mask isOpen, ForcedClosures closures, int i)
+        (Vec Oracle, Vec Market) price, Mask isOpen, ForcedClosures closures, ref Vec badDebt, int i)
     {
-        var oracleRatio = oraclePrice / InitialPrice[i];
-        var marketRatio = marketPrice / InitialPrice[i];
+        var oracleRatio = price.Oracle / InitialPrice[i];
+        var marketRatio = price.Market / InitialPrice[i];
         Vec profit = 0;
         Vec fees = 0;
         Liquidated[i] = 0;
@@ -107,6 +110,7 @@ public sealed class PoolPositions(MarginBook? book, double maintenanceMargin, do
             closures.Record(marketValue, marketEquity - (remaining - fee), isHealthyAtMarket, i);
             profit += Vec.Where(closes, row.Claim(oracleRatio, AccruedFee[i]));
             fees += Vec.Where(closes, fee);
+            badDebt += Vec.Where(closes, Vec.Max(-marketEquity, 0));
             Liquidated[i] += marketValue;
             IsHeld[index, i] &= !closes;
         }
@@ -126,17 +130,19 @@ public sealed class PoolPositions(MarginBook? book, double maintenanceMargin, do
         return (HeldSize[0, i] + HeldSize[1, i]) * oraclePrice * share;
     }
 
-    /// <summary>Returns the net amount that the pool would pay if all positions closed at a price.</summary>
-    public Vec UnrealisedProfit(Vec price, int i)
+    /// <summary>Returns the pool's net payment and the owners' deficit if all positions closed at a price.</summary>
+    public (Vec Profit, Vec Deficit) Value(Vec price, int i)
     {
         var priceRatio = price / InitialPrice[i];
         Vec profit = 0;
+        Vec deficit = 0;
         for (var index = 0; index < _rows.Length; index++)
         {
             profit += Vec.Where(IsHeld[index, i], _rows[index].Claim(priceRatio, AccruedFee[i]));
+            deficit += Vec.Where(IsHeld[index, i], Vec.Max(-_rows[index].Equity(priceRatio, AccruedFee[i]), 0));
         }
 
-        return profit;
+        return (profit, deficit);
     }
 
     /// <summary>Returns the net amount that the pool would pay if the positions of a book closed at once.</summary>

@@ -12,16 +12,29 @@ namespace ScenarioGrid.Models.Parts.Blocks;
 /// </para>
 /// </remarks>
 /// <param name="finality">Aggregation over time of the finality delay measure.</param>
-public sealed class ChainPorts(Aggregation finality) : Part
+/// <param name="gasPerBlock">Gas that the chain can execute per block.</param>
+public sealed class ChainPorts(Aggregation finality, double gasPerBlock) : Part
 {
     /// <summary>Upper limit on the delay that congestion causes, in seconds.</summary>
     public const double MaxDelay = 86_400;
+
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
 
     /// <summary>Switch that halts the chain. While it is on, no blocks are produced.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
     /// <summary>Gas that protocols and traders used in the previous tick. It adds to the demand in this tick.</summary>
     public Lane<Gas> ProtocolGas { get; } = Lane.Inbox<Gas>();
+
+    /// <summary>Gas that the chain can execute per block. On a sharded chain, it is per shard.</summary>
+    [Bounds(0)] public Lane<Gas> GasPerBlock { get; } = Lane.Output<Gas>(gasPerBlock);
+
+    /// <summary>Gas for which lenders claim block space in this tick.</summary>
+    public Lane<Gas> GasClaim { get; } = Lane.Inbox<Gas>();
+
+    /// <summary>Total of those claims. It stays 0 if the block space is not shared.</summary>
+    public Lane<Gas> TotalGasClaim { get; } = Lane.Output<Gas>();
 
     /// <summary>Duration of the current halt.</summary>
     public Lane<Second> HaltTime { get; } = Lane.State<Second>();
@@ -81,6 +94,9 @@ public sealed class ChainPorts(Aggregation finality) : Part
     /// <summary>Expected time until a transaction included now is final.</summary>
     [Bounds(0)] public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(0, finality);
 
+    /// <summary>Time by which the last final block is older than usual, if finality can stall without a halt.</summary>
+    [Bounds(0)] public Lane<Second> StallTime { get; } = Lane.Output<Second>();
+
     /// <summary>
     /// Number of blocks that a shock or an attacker reorganises. It applies in the tick in which it rises.
     /// </summary>
@@ -119,4 +135,14 @@ public sealed class ChainPorts(Aggregation finality) : Part
 
         DelayMax[i] = Delay[i];
     }
+
+    /// <summary>Publishes the condition. Call it last in every step.</summary>
+    public void PublishCondition(int i)
+    {
+        Condition.IsOperating[i] = IsUp[i];
+        Condition.ServiceDelay[i] = Delay[i] + FinalityDelay[i];
+    }
+
+    /// <inheritdoc cref="IDepthProvider.PublishClaims"/>
+    public void PublishClaims(int i) => TotalGasClaim[i] = GasClaim[i];
 }

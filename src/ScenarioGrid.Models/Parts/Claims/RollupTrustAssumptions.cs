@@ -35,6 +35,9 @@ public sealed class RollupTrustAssumptions : Part
     /// <summary>Time from the closing of the oldest unproven batch to its proof.</summary>
     public Lane<Second> ProofAge { get; } = Lane.Input<Second>("prover.proofAge", fallback: 0);
 
+    /// <summary>True while the chain on which the proofs are verified produces blocks.</summary>
+    public FlagLane ProofsAreVerified { get; } = FlagLane.Input("prover/chain.isUp", fallback: true);
+
     /// <summary>Breaks of the proof system per year.</summary>
     public Lane<PerYear> Breaks { get; } = Lane.Input<PerYear>("prover.breaks", fallback: 0);
 

@@ -107,6 +107,9 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
     /// </summary>
     public FlagLane IsAccurate { get; } = FlagLane.Output(true);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>True while a shock or a guardian has halted the oracle.</summary>
     public FlagLane IsHalted { get; } = FlagLane.Output();
 
@@ -183,6 +186,8 @@ public sealed class OracleAnswer(OracleAnswerParameters p) : Part
         var isOffMarket = Lag[i] > p.FalseLimit;
         TimeOffMarket[i] = Vec.Where(isOffMarket, TimeOffMarket[i] + tick.Seconds);
         IsAccurate[i] = TimeOffMarket[i] <= MaxTimeOffMarket;
+        Condition.IsOperating[i] = IsFresh[i] & IsValid[i];
+        Condition.ServedShare[i] = IsAccurate[i].ToIndicator();
         FalseShare[i] = (isOffMarket & IsValid[i]).ToIndicator();
     }
 

@@ -96,7 +96,7 @@ public sealed class PoolObservations(PoolObservationParameters p) : Part
     public Lane<Second> BlockInterval { get; } = Lane.Input<Second>("chain.blockInterval?", Substeps.BaseSeconds);
 
     /// <summary>True while the venue trades.</summary>
-    public FlagLane VenueIsUp { get; } = FlagLane.Input("venue.isUp?", fallback: true);
+    public FlagLane VenueIsUp { get; } = FlagLane.Input("venue.isUp", fallback: true);
 
     /// <summary>Negative if no arbitrageurs keep the venue near its market.</summary>
     public Lane<Count> ArbitrageLag { get; } = Lane.Input<Count>("venue.arbitrageLag?", fallback: 0);

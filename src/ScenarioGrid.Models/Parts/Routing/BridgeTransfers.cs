@@ -28,7 +28,10 @@ public sealed class BridgeTransfers(double ownDelay) : Part
     public Lane<Second> BridgeTransitTime { get; } = Lane.Input<Second>("bridge.transitTime", fallback: -1);
 
     /// <summary>True once the bridge has begun a pause that never ends.</summary>
-    public FlagLane BridgeIsClosed { get; } = FlagLane.Input("bridge.isClosed?", fallback: false);
+    public FlagLane BridgeIsClosed { get; } = FlagLane.Input("bridge.isClosed", fallback: false);
+
+    /// <summary>Share of its requests that the bridge can serve while it operates.</summary>
+    public Lane<Fraction> BridgeServedShare { get; } = Lane.Input<Fraction>("bridge.servedShare", fallback: 1);
 
     /// <summary>Value that the bridge has not released.</summary>
     public Lane<Usd> AtBridge { get; } = Lane.State<Usd>();
@@ -50,6 +53,10 @@ public sealed class BridgeTransfers(double ownDelay) : Part
 
     /// <summary>Returns the same value, with claims on the bridge valued at its known backing.</summary>
     public Vec GetExpected(int i) => AtBridge[i] * BridgeBacking[i] + Travelling[i];
+
+    /// <summary>Returns the dollars that can still arrive if a further value is sent, however long they take.</summary>
+    public Vec GetReachable(int i, Vec unsent) => Travelling[i]
+        + Vec.Where(!BridgeIsClosed[i], (AtBridge[i] + unsent) * BridgePayoutRatio[i] * BridgeServedShare[i]);
 
     /// <summary>Sends the value that left in the previous tick. Call it once in every tick.</summary>
     /// <returns>The value that arrives, and the bridge's fee and shortfall on what it released.</returns>

@@ -153,6 +153,9 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     [DisplayName("share of time open")]
     public FlagLane IsUp { get; } = FlagLane.Output(true, Aggregation.Mean);
 
+    /// <summary>Condition that other instances read.</summary>
+    public Condition Condition { get; } = new();
+
     /// <summary>Ticks until a sender in an earlier stage can read the result of its order.</summary>
     public Lane<Count> Latency { get; } = Lane.Output<Count>(1);
 
@@ -300,6 +303,7 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     public void PublishInitialDepth(int i)
     {
         InitialDepth[i] = GetDepth(LiquidityLadder.OnePercentIndex, 0.01, i);
+        Condition.ServiceDepth[i] = InitialDepth[i];
         InitialDepthAt2Percent[i] = GetDepth(LiquidityLadder.TwoPercentIndex, 0.02, i);
     }
 
@@ -309,6 +313,8 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// <summary>Publishes the tick's inflows, outflows, volume and fees.</summary>
     public void Publish(int i, in Flows flows)
     {
+        Condition.IsOperating[i] = IsUp[i];
+        Condition.ServiceDepth[i] = GetDepth(LiquidityLadder.OnePercentIndex, 0.01, i);
         BaseIn[i] = flows.BaseIn;
         BaseOut[i] = flows.BaseOut;
         QuoteIn[i] = flows.QuoteIn;

@@ -3,7 +3,8 @@ namespace ScenarioGrid.Models.Portfolios.Parts;
 /// <summary>The valuation of the hedge of an option book, at the same market price and instant as the book.</summary>
 /// <remarks>
 /// The hedge is valued before the book steps, and traded afterwards, so its trading costs reach the book in the next
-/// tick. An order counts from the tick in which it is sent, even if a router reports its fill later.
+/// tick. An order counts from the tick in which it is sent, even if a router reports its fill later. Several hedgers
+/// of one book each hedge an equal part of its delta.
 /// </remarks>
 /// <param name="rebalancer">Holdings of the hedge.</param>
 public sealed class HedgeAccount(Rebalancer rebalancer) : Part
@@ -22,6 +23,9 @@ public sealed class HedgeAccount(Rebalancer rebalancer) : Part
 
     /// <summary>Market price at the latest valuation.</summary>
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
+
+    /// <summary>The part of the book's delta for which this hedger is responsible.</summary>
+    public double Share => 1.0 / Profit.SenderCount;
 
     /// <summary>Opens the hedge of a generated book at the market price. The first trade pays its costs.</summary>
     public void Start(int i, Vec tokens)

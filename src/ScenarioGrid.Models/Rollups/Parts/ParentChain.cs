@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Custody;
+
 namespace ScenarioGrid.Models.Rollups.Parts;
 
 /// <summary>The losses that reach a rollup from the chain on which it settles.</summary>
@@ -17,19 +19,14 @@ public sealed class ParentChain : Part
     public Lane<PerYear> ParentCorruptionRate { get; } =
         Lane.Input<PerYear>("chain/stake.corruptionRate", fallback: 0);
 
-    /// <summary>Share of each balance that has been stolen from a parent rollup.</summary>
-    public Lane<Fraction> ParentHaircut { get; } = Lane.Input<Fraction>("chain.haircut?", fallback: 0);
-
-    /// <summary>The parent's haircut in the previous tick.</summary>
-    public Lane<Fraction> PreviousParentHaircut { get; } = Lane.State<Fraction>();
+    /// <summary>Thefts from a parent rollup.</summary>
+    public InheritedLoss InheritedLoss { get; } = new("chain");
 
     /// <summary>Applies the parent's thefts. Returns the loss that the rate of corruptions does not cover.</summary>
     public Vec Step(int i, Withdrawals funds)
     {
         var byValidators = funds.RealiseLoss(i, ParentIsCorrupted[i], funds.Total(i));
-        var previous = PreviousParentHaircut[i];
-        var lostShare = (ParentHaircut[i] - previous) / Vec.Max(1 - previous, 1e-300);
-        PreviousParentHaircut[i] = ParentHaircut[i];
+        var lostShare = InheritedLoss.Step(i);
         var withParent = funds.RealiseLoss(i, lostShare > 0, lostShare * funds.Total(i));
         return Vec.Where(ParentIsBribed[i], byValidators) + withParent;
     }

@@ -143,7 +143,7 @@ public sealed class Sequencer(SequencerParameters p) : Part
     public Hosting Hosting { get; } = new();
 
     /// <summary>Ports that protocols on the rollup read.</summary>
-    public ChainPorts ChainPorts { get; } = new(Aggregation.Mean);
+    public ChainPorts ChainPorts { get; } = new(Aggregation.Mean, p.CapacityPerSecond * p.BlockTime);
 
     /// <summary>Cost of gas on the parent chain.</summary>
     public GasCost Parent { get; } = new();
@@ -156,6 +156,15 @@ public sealed class Sequencer(SequencerParameters p) : Part
 
     /// <summary>Time for which a batch waits in the queue of the parent chain, whatever it bids.</summary>
     public Lane<Second> ChainQueueTime { get; } = Lane.Input<Second>("chain.queueTime", fallback: 0);
+
+    /// <summary>Time for which the finality of the parent chain has stalled.</summary>
+    public Lane<Second> ChainStallTime { get; } = Lane.Input<Second>("chain.stallTime", fallback: 0);
+
+    /// <summary>True while the data layer accepts batches.</summary>
+    public FlagLane DataLayerIsOperating { get; } = FlagLane.Input("dataLayer.isOperating", fallback: true);
+
+    /// <summary>Time for which the data layer has been halted while the parent chain was up.</summary>
+    public Lane<Second> DataLayerDownFor { get; } = Lane.State<Second>();
 
     /// <summary>Blob gas fee on the data layer, or 0 without a data layer.</summary>
     public Lane<Gwei> BlobFee { get; } = Lane.Input<Gwei>("dataLayer.blobFee", fallback: 0);
@@ -246,7 +255,9 @@ public sealed class Sequencer(SequencerParameters p) : Part
         Buffer[i] = NextBuffer(
             Buffer[i], chainUpSeconds, DownFor[i], p.BufferThreshold, p.MaxDelayBuffer, p.BufferReplenish);
         ChainPorts.UpdateStatus(i, up, tick.Seconds);
-        Serve(tick, i, up, chainUp);
+        ChainPorts.StallTime[i] = ChainStallTime[i];
+        DataLayerDownFor[i] = Vec.Where(!DataLayerIsOperating[i], DataLayerDownFor[i] + chainUpSeconds);
+        Serve(tick, i, up, chainUp & DataLayerIsOperating[i]);
         return chainUp;
     }
 
@@ -254,7 +265,8 @@ public sealed class Sequencer(SequencerParameters p) : Part
     /// Returns the time that a withdrawal loses to an outage, until its user can force it in, and to the queue of the
     /// parent chain.
     /// </summary>
-    public Vec GetPostingWait(int i) => Vec.Min(DownFor[i], Vec.Min(Buffer[i], p.ForcedDelay)) + ChainQueueTime[i];
+    public Vec GetPostingWait(int i) =>
+        Vec.Max(Vec.Min(DownFor[i], Vec.Min(Buffer[i], p.ForcedDelay)), DataLayerDownFor[i]) + ChainQueueTime[i];
 
     /// <summary>
     /// Returns the time to finality on the parent chain plus a pause. A halt of that chain is part of both, and counts

@@ -1,3 +1,5 @@
+using ScenarioGrid.Models.Parts.Routing;
+
 namespace ScenarioGrid.Models.Rollups.Parts;
 
 /// <summary>Parameters of <see cref="Withdrawals"/>.</summary>
@@ -55,6 +57,9 @@ public sealed record WithdrawalParameters : PartParameters
 /// were requested earlier count as pending, but are not part of the value locked or of the value stolen.
 /// </para>
 /// <para>
+/// Value that other instances send joins the requests, and takes no fast exit.
+/// </para>
+/// <para>
 /// Withdrawals in one cohort mature evenly, so an individual one may be paid up to one cohort's width early or late.
 /// Steady flows wait exactly the holding period. A cohort is at least one tick wide, and pending withdrawals are
 /// regrouped when the length of the tick changes. Thefts reduce all balances pro rata.
@@ -65,6 +70,9 @@ public sealed record WithdrawalParameters : PartParameters
 /// <param name="hold">Holding period from a state root to payment, in seconds.</param>
 public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
 {
+    /// <summary>The seconds by which the next root must recede in each second to count as stalled.</summary>
+    private const double MinStallSlip = 0.5;
+
     private const int Cohorts = 32;
 
     private readonly double _earlierExitRate = Math.Min(p.Tvl * p.ExitRate / Tick.SecondsPerYear, p.ExitCapacity);
@@ -78,11 +86,35 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <summary>The claim on an insurer for the value stolen.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
 
+    /// <summary>Withdrawals of other instances.</summary>
+    public Senders Senders { get; } = new(p.Tvl, initialBacking: 1);
+
+    /// <summary>The waits of all requests, weighted by their value.</summary>
+    public MeanWait MeanWait { get; } = new();
+
     /// <summary>Multiplier on the withdrawal rate, used to model a run on the rollup.</summary>
     public Lane<Number> OutflowMultiple { get; } = Lane.StressInput<Number>(1);
 
     /// <summary>Age of the oldest request that is not in a final state root.</summary>
     public Lane<Second> RequestAge { get; } = Lane.State<Second>();
+
+    /// <summary>Time to a final state root in the previous tick.</summary>
+    public Lane<Second> PreviousTimeToRoot { get; } = Lane.State<Second>();
+
+    /// <summary>True while no state root becomes final.</summary>
+    public FlagLane IsStalled { get; } = FlagLane.State();
+
+    /// <summary>Value requested since that stall began.</summary>
+    public Lane<Usd> RequestedInStall { get; } = Lane.State<Usd>();
+
+    /// <summary>Value that a pause or a stall holds up in this tick.</summary>
+    public Lane<Usd> HeldUp { get; } = Lane.State<Usd>();
+
+    /// <summary>Time that a withdrawal took to mature when state roots last became final, without pauses.</summary>
+    public Lane<Second> UsualWait { get; } = Lane.State<Second>();
+
+    /// <summary>Mean backlog that the requests of this tick find.</summary>
+    public Lane<Usd> MeanBacklog { get; } = Lane.State<Usd>();
 
     /// <summary>Age of the youngest cohort of withdrawals.</summary>
     public Lane<Second> CohortAge { get; } = Lane.State<Second>();
@@ -121,10 +153,14 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Balance("usd")] [Bounds(0)] [DisplayName("value locked")]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(p.Tvl, Aggregation.Final);
 
+    /// <summary>Value locked and pending withdrawals, which a theft takes alike.</summary>
+    [Bounds(0)] public Lane<Usd> TotalValue { get; } = Lane.Output<Usd>(p.Tvl);
+
     /// <summary>
-    /// Time from the request of a withdrawal to its payment. A dispute, a freeze or a halt of the parent chain stops
-    /// the holding period, and counts for as long as it has lasted.
+    /// Time from the request of a withdrawal to its payment, averaged over the value requested. A dispute, a freeze or
+    /// a halt of the parent chain stops the holding period, and counts for as long as it has lasted.
     /// </summary>
+    [MeanOver(MeanWait.Weight, Total = MeanWait.Total)]
     [Bounds(0)] public Lane<Second> WithdrawalDelay { get; } = Lane.Output<Second>(hold, Aggregation.Mean);
 
     /// <summary>Longest withdrawal delay on the path.</summary>
@@ -200,7 +236,10 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <returns>The value requested in the tick.</returns>
     public Vec Step(in Tick tick, int i, Mask chainUp, Vec timeToRoot, Mask held)
     {
-        var requested = Tvl[i] * ExitShare(i);
+        var byUsers = Tvl[i] * ExitShare(i);
+        var retainedShare = 1 - Haircut[i];
+        var sent = Senders.Admit(i, room: Vec.Where(retainedShare > 0, (Tvl[i] - byUsers) / retainedShare));
+        var requested = Vec.Min(byUsers + sent * retainedShare, Tvl[i]);
         var deposited = Vec.Where(chainUp, Tvl[i] * (p.EntryRate * tick.Years));
         Tvl[i] += deposited - requested;
         Requested[i] += requested;
@@ -216,7 +255,15 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
         var paid = Vec.Where(chainUp, Vec.Min(Matured[i], p.ExitCapacity * tick.Seconds));
         Matured[i] -= paid;
         Pending[i] = Vec.Max(Pending[i] + requested - paid, 0);
-        Backlog[i] = Vec.Max(Backlog[i] + requested - elapsed * p.ExitCapacity, 0);
+        var backlog = Vec.Max(Backlog[i] + requested - elapsed * p.ExitCapacity, 0);
+        MeanBacklog[i] = 0.5 * (Backlog[i] + backlog);
+        Backlog[i] = backlog;
+        FollowStoppages(tick, i, requested, timeToRoot, isPaused: !chainUp | held);
+
+        // Senders hold claims, whose value a theft has lowered. Nothing is released once it has taken everything.
+        var claimsPerDollar = Vec.Where(retainedShare > 0, 1 / retainedShare);
+        var queue = Vec.Select(retainedShare > 0, Pending[i] * claimsPerDollar, double.MaxValue);
+        Senders.Release(i, sent, (requested * claimsPerDollar, queue), KnownBacking[i], transitTime: 0);
         Entered[i] += deposited;
         Exited[i] += paid;
 
@@ -259,19 +306,34 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>
     /// <param name="requested">Value requested in the tick.</param>
-    /// <param name="wait">Mean time that a withdrawal takes to mature, including pauses.</param>
+    /// <param name="wait">Mean time that a withdrawal takes to mature, and the part of it that pauses add.</param>
     /// <param name="rootInterval">Time between state roots.</param>
-    public void Publish(in Tick tick, int i, Vec requested, Vec wait, Vec rootInterval)
+    public void Publish(in Tick tick, int i, Vec requested, (Vec Total, Vec Paused) wait, Vec rootInterval)
     {
+        TotalValue[i] = Total(i);
         InsuranceCover.Claim(i, Stolen[i]);
         KnownBacking[i] = 1 - Vec.Where(Stolen[i] > 0, Haircut[i] * (InsuranceCover.Shortfall[i] / Stolen[i]));
         var backlogTime = Backlog[i] * (1 / p.ExitCapacity);
-        WithdrawalDelay[i] = wait + backlogTime;
+        WithdrawalDelay[i] = wait.Total + backlogTime;
+        UsualWait[i] = Vec.Select(IsStalled[i] & !tick.IsFirst, UsualWait[i], wait.Total - wait.Paused);
+        var foreseen = UsualWait[i] + MeanBacklog[i] * (1 / p.ExitCapacity);
+        MeanWait.Record(tick, i, requested, foreseen, HeldUp[i], WithdrawalDelay[i]);
         FastExitFee[i] = requested * p.FastExitShare * (WithdrawalDelay[i] * _feePerSecond + p.FastExitMargin);
 
         // A request that waits for a whole pause is ahead of the backlog that the pause causes.
         var utilisation = Vec.Min(requested * (1 / (p.ExitCapacity * tick.Seconds)), 1);
         WithdrawalDelayMax[i] = WithdrawalDelay[i] + 0.5 * rootInterval - Vec.Min(backlogTime, Paused[i] * utilisation);
+    }
+
+    private void FollowStoppages(in Tick tick, int i, Vec requested, Vec timeToRoot, Mask isPaused)
+    {
+        // While no root becomes final, the time to the next one is reported as the time since the last.
+        var slip = (timeToRoot - PreviousTimeToRoot[i]) * (1 / tick.Seconds);
+        PreviousTimeToRoot[i] = timeToRoot;
+        IsStalled[i] = !tick.IsFirst & (slip > MinStallSlip);
+        RequestedInStall[i] = Vec.Where(IsStalled[i], RequestedInStall[i] + requested);
+        var stalled = Vec.Where(IsStalled[i], slip * (RequestedInStall[i] - 0.5 * requested));
+        HeldUp[i] = Vec.Select(isPaused, Vec.Max(Pending[i] - 0.5 * requested, 0), stalled);
     }
 
     private Vec ExitShare(int i)

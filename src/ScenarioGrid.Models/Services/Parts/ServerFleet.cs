@@ -47,7 +47,8 @@ public sealed record ServerFleetParameters : PartParameters, IConstrainedParamet
     [Bounds(1, 31_536_000)] public Quantity<Second> CleanTime { get; init; } = new(7200);
 
     /// <summary>
-    /// Enables failover to a passive standby when a server is detected as down, as is common for sequencers.
+    /// Enables failover to a passive standby when a server is detected as down, as is common for sequencers. Every
+    /// server then has a standby, which costs as much as it does.
     /// </summary>
     public bool Standby { get; init; }
 
@@ -196,7 +197,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
     /// <summary>Number of servers in use.</summary>
     [Bounds(0, 4096)] public Lane<Count> ServersInUse { get; } = Lane.Output<Count>(p.Servers, Aggregation.Mean);
 
-    /// <summary>Cumulative cost of the servers.</summary>
+    /// <summary>Cumulative cost of the servers and their standbys.</summary>
     [Goal(MeasureGoal.CapitalEfficiency)]
     [Bounds(0)] public Lane<Usd> ServerCost { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -309,7 +310,7 @@ public sealed class ServerFleet(ServerFleetParameters p) : Part
         }
 
         ServersInUse[i] = Scaling[0, i] * RackSize;
-        ServerCost[i] += ServersInUse[i] * (p.ServerPrice * tick.Seconds);
+        ServerCost[i] += ServersInUse[i] * ((p.Standby ? 2 : 1) * p.ServerPrice * tick.Seconds);
     }
 
     private void Autoscale(in Tick tick, int i, Vec utilisation)

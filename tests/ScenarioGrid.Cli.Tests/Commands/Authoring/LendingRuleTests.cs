@@ -44,6 +44,8 @@ public sealed class LendingRuleTests : IDisposable
     [InlineData("unused-credit", "aave-v3 --units tokens --change THIN.ltv=88%", "lossRate.THIN.p95")]
     [InlineData("uncapped-reserve", "aave-v3 --change USDC.borrowCap=20M --oracle USRUSD=fixed", "failureLoss.wstUSR")]
     [InlineData("look-alike", "morpho --oracle USRUSD=fixed", "failureLoss.WBTC")]
+    [InlineData("looped-ether", "aave-v3 --change WETH.rateKink=99% --change WETH.rateSlope=0%", "withdrawalQueue.p95")]
+    [InlineData("looped-ether", "compound --change WETH.rateKink=99%", "withdrawalQueue.p95")]
     public async Task A_dangerous_lender_or_change_fails_for_its_own_reason(
         string book, string options, string limit, double? loss = null)
     {
@@ -73,6 +75,17 @@ public sealed class LendingRuleTests : IDisposable
         Assert.Contains(label, screen, StringComparison.Ordinal);
         Assert.Equal("not-tested", (string?)Assert.Single(GetFindings(report, "outside-figure"))["topic"]);
         Assert.Empty(GetFindings(report, "lowers-risk"));
+    }
+
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("WETH.rateSlope=2%")]
+    [InlineData("WETH.rateSlope=3%")]
+    public async Task A_change_of_rates_passes_if_depositors_can_still_leave(string change)
+    {
+        var (report, _) = await JudgeAsync("looped-ether", $"aave-v3 --change {change}", ExitCode.Ok);
+
+        Assert.Equal("pass", (string?)FindLimit(report, "withdrawalQueue.p95").Reading["mark"]);
     }
 
     [Theory]

@@ -177,7 +177,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
-    public async Task The_new_kink_of_WETH_is_adopted()
+    public async Task The_new_kink_of_WETH_is_adopted_once_a_withdrawal_is_tested()
     {
         var assets = $"""
             {Columns},rateBase,rateKink,rateSlope,rateSlopeHigh,reserveFactor
@@ -185,10 +185,18 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
             USDC,1,0,0,USD,0,,,,,,,,,
             """;
         var proposal = Propose("WETH.rateKink: 94 %, WETH.rateSlope: 2.45 %/yr");
+        var book = Linea with { Assets = assets };
 
-        var (data, _) = await RunAsync(Create(Linea with { Assets = assets }, Loose, proposal));
+        // The reserve keeps at least 5 % of its 4.9B USD in cash, and 4 % are asked for.
+        const string Withdrawal = "scenario.stress=[{at: 24s, shock: liquidity-flight, venue: lending, asset: WETH, "
+            + "fraction: 4 %, halfLife: 0s}]";
+        const string Limits = $"{Loose}, lending.withdrawalQueue.p50 < 1M USD";
+        var (inCrash, _) = await RunAsync(Create(book, Loose, proposal));
+        var (_, inWithdrawal) = await RunAsync(Create(book, Limits, proposal, Withdrawal, "lending.fillToKink=true"));
 
-        Assert.Equal(RunStatus.Pass, data.Assessment.Status);
+        Assert.Equal(RunStatus.Open, inCrash.Assessment.Status);
+        Assert.Contains(inCrash.Assessment.Findings, finding => finding.Parent == "withdrawals");
+        Assert.StartsWith("Pass", inWithdrawal, StringComparison.Ordinal);
     }
 
     [Fact]

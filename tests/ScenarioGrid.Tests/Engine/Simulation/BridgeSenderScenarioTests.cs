@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -69,9 +70,10 @@ public class BridgeSenderScenarioTests
         var kinds = BuiltInComponents.Catalog.Components.Values;
         var slots = kinds.SelectMany(kind => kind.Slots.Where(s => s.Name == "bridge").Select(slot => (kind, slot)));
 
-        // The redemptions of a pegged token are the bridge's own run, which it already simulates.
+        // The campaigns in tests/cases/connections cover redemptions, rollups and custodians.
         var sending = slots.Where(entry => entry.kind.Name != "peg-market").ToList();
-        var carrying = kinds.Where(kind => sending.Exists(entry => Wiring.FitsSlot(kind, entry.slot)));
+        var carrying = kinds.Where(kind => sending.Exists(entry => Wiring.FitsSlot(kind, entry.slot)))
+            .Where(kind => kind is { Family: Family.Bridges, Name: not "custodian" });
 
         Assert.Equal(Senders.Keys.Order(), sending.Select(entry => entry.kind.Name).Order());
         Assert.Equal(Bridges.Keys.Order(), carrying.Select(kind => kind.Name).Order());

@@ -76,8 +76,8 @@ public class ServiceLevelScenarioTests
         CampaignFile.Read(Market.Replace("[sidechain,", "[eth, sidechain,", StringComparison.Ordinal),
             BuiltInComponents.Catalog, problems);
         var problem = Assert.Single(problems.Sorted());
-        Assert.StartsWith("all.parts: 'eth' is a gbm-market, which has no output that a service-level reads; parts ",
-            problem.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "all.parts: 'eth' is a gbm-market, which has no output ", problem.Message, StringComparison.Ordinal);
         string[] kinds =
         [
             "cdp-lending", "custodian", "multisig-bridge", "optimistic-rollup", "order-book-venue", "perpetual-margin",

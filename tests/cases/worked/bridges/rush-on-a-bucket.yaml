@@ -2,15 +2,15 @@
 # Without queueing, transfers take 1,005 s (multisig), 8,160 s (optimistic), 5,160 s (light) and 960 s (network), as in
 # calm-transfers. Capital costs 0.1 % a day.
 # Requests of 8M USD in a day meet 4M of capacity and 2M of refill. The bucket is empty after 16 hours, and the last 2M
-# wait a day. The queue then shrinks by 1M a day. Its area is 2M * (1/3 + 2) / 2 = 2.333M USD days. At 2M a day, a
-# request at a random time of the six days waits 16,800 s. In all, 13M USD are requested.
-# shortage: multisig.delay 16910 18700
+# wait a day. The queue then shrinks by 1M a day. Its area is 2M * (1/3 + 2) / 2 = 2.333M USD days. In all, 13M USD are
+# requested, so the mean dollar waits 15,500 s.
+# shortage: multisig.delay 15690 17340
 # shortage: multisig.delayMax 83910 90900
 # shortage: multisig.livenessCost 2360 2608
-# shortage: optimistic.delay 23710 26210
+# shortage: optimistic.delay 22480 24850
 # shortage: optimistic.delayMax 90780 98340
 # shortage: optimistic.livenessCost 3383 3739
-# shortage: light.delay 20860 23060
+# shortage: light.delay 19630 21700
 # shortage: light.delayMax 87900 95220
 # shortage: light.livenessCost 2954 3265
 # shortage: multisig.queue 1960000 2040000

@@ -1,10 +1,10 @@
 # How long do transfers wait when a rush exhausts the pool of a liquidity network?
 # A pool of 1M USD that returns after two hours, including 960 s of finality, pays at most 12M a day. Half of it is idle
 # when 24M are requested in a day, so 11.5M are left, which take 0.96 days. The queue shrinks by 6M a day. Its area is
-# 11.5M * (0.96 + 1.92) / 2 = 16.6M USD days, at 0.1 %. A request at a random time of the five days waits 16.6 / 12 / 5
-# days. Finality adds 960 s to each of the 48M USD.
+# 11.5M * (0.96 + 1.92) / 2 = 16.6M USD days, at 0.1 %. The mean dollar of the 48M waits 16.6 / 48 days, and
+# finality adds 960 s.
 # shortage: network.delayMax 78730 88790
-# shortage: network.delay 22870 26850
+# shortage: network.delay 28370 33310
 # shortage: network.livenessCost 15760 18500
 # shortage: network.queue 10920000 12080000
 # shortage: network.inTransit 980000 1020000

@@ -1,6 +1,6 @@
 using ScenarioGrid.Models.Parts.Time;
 
-namespace ScenarioGrid.Models.Bridges.Parts;
+namespace ScenarioGrid.Models.Parts.Routing;
 
 /// <summary>The value that other instances send across a bridge, and its place in the bridge's queue.</summary>
 /// <remarks>
@@ -8,12 +8,23 @@ namespace ScenarioGrid.Models.Bridges.Parts;
 /// not modelled, so every transfer counts as an outflow. Senders share each release in proportion to their waiting
 /// value.
 /// </remarks>
-public sealed class Senders : Part
+/// <param name="initialClaims">Value of all claims on the bridge at the start, or 0 if it issues none.</param>
+/// <param name="initialBacking">Share of those claims that it holds at the start.</param>
+public sealed class Senders(double initialClaims, double initialBacking) : Part
 {
     private const int Cohorts = 12;
 
     /// <summary>Value that other instances sent in the previous tick.</summary>
     public Lane<Usd> Sent { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>Part of that value that holders of the bridged token redeem.</summary>
+    public Lane<Usd> SentByHolders { get; } = Lane.Inbox<Usd>();
+
+    /// <summary>Value of all claims on the bridge at the start, or 0 if it issues none.</summary>
+    [Bounds(0)] public Lane<Usd> InitialClaims { get; } = Lane.Output<Usd>(initialClaims);
+
+    /// <summary>Backing at the start, published for the market of the bridged token.</summary>
+    [Bounds(0, 1)] public Lane<Fraction> InitialBacking { get; } = Lane.Output<Fraction>(initialBacking);
 
     /// <summary>Value of consecutive requests from all users since the oldest waiting sender's, newest first.</summary>
     public Lane<Usd> SenderCohortLength { get; } = Lane.State<Usd>(0, Cohorts);
@@ -26,6 +37,9 @@ public sealed class Senders : Part
 
     /// <summary>Senders' value that exceeds the claims on the bridge, and waits for new deposits.</summary>
     public Lane<Usd> SentExcess { get; } = Lane.State<Usd>();
+
+    /// <summary>Growth of that excess in this tick.</summary>
+    public Lane<Usd> ExcessChange { get; } = Lane.State<Usd>();
 
     /// <summary>Time for which there has been such an excess.</summary>
     public Lane<Second> ExcessAge { get; } = Lane.State<Second>();
@@ -45,6 +59,7 @@ public sealed class Senders : Part
         var offered = SentExcess[i] + Sent[i];
         var admitted = Vec.Min(offered, room);
         SentExcess[i] = offered - admitted;
+        ExcessChange[i] = Sent[i] - admitted;
         return admitted;
     }
 

@@ -1,0 +1,30 @@
+# 800 loans need a few thousand liquidations in 100 blocks, which have room for 8,500.
+# status: Pass
+version: 1
+campaign: control-ten-small-lenders
+paths: 16
+scenario:
+  horizon: 30m
+  tick: 12s
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 5 %/yr}
+    chain: {kind: proof-of-stake-chain, market: eth, gasLimit: 30M gas}
+    pool: {kind: aggregator-venue, market: eth, depthAt2Percent: 30000M USD}
+    feed: {kind: push-feed, market: eth}
+    lend-1: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-2: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-3: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-4: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-5: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-6: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-7: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-8: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-9: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+    lend-10: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, debt: 4M USD, cohorts: 4, ratioHigh: 1.3, keeperCapital: 10B USD}
+  stress:
+    - {at: 1m, shock: price-jump, market: eth, size: -25 %, fall: 20m}
+measures: {loss: lend-*.badDebt, sold: lend-*.liquidated}
+objectives:
+  sold: {report: sold.p50}
+limits:
+  - loss.p50 < 4M USD

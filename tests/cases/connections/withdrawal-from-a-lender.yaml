@@ -1,0 +1,16 @@
+# Deposits of 125M USD fall by 12 % to 110M, so utilisation rises to 100 / 110 = 90.9 %.
+# mean: lender.utilisation 0.9 0.92
+version: 1
+campaign: withdrawal
+paths: 16
+scenario:
+  horizon: 4h
+  tick: 5m
+  instances:
+    eth: {kind: gbm-market, spot: 2000 USD, volatility: 1 %/yr}
+    chain: {kind: proof-of-stake-chain, market: eth}
+    pool: {kind: constant-product-venue, chain: chain, market: eth}
+    feed: {kind: push-feed, market: eth}
+    lender: {kind: cdp-lending, chain: chain, oracle: feed, router: pool, cohorts: 4, debt: 100M USD, initialUtilisation: 80 %}
+  stress:
+    - {at: 30m, shock: liquidity-flight, venue: lender, fraction: 12 %, halfLife: 10m}
