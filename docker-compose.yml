@@ -67,7 +67,7 @@ services:
   # Creates the missing secrets and exits. They are in volumes, whose file modes are the same on every host.
   secrets:
     <<: *hardened
-    image: &redis-image redis:7.2.11-alpine
+    image: &redis-image redis:7.2.17-alpine
     restart: "no"
     # Root owns a new volume. It has no capabilities and no network here.
     user: "0:0"

@@ -39,7 +39,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: redis
-          image: redis:7.2.11-alpine
+          image: redis:7.2.17-alpine
           command: [sh, /etc/redis/start.sh, /run/secrets/redis/redis-password, /data, /tmp]
           ports:
             - {name: redis, containerPort: 6379}

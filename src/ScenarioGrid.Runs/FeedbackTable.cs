@@ -13,7 +13,7 @@ public static class FeedbackTable
     [
         new DataField<long>("cell"), new DataField<string>("instance"),
         .. new[] { "liquidated", "badDebt" }.SelectMany(m => new[] { m, m + "WithoutImpact", m + "Added_ciLo" })
-            .Select(c => new DataField<double>(c)),
+            .Select(NumberColumn.Create),
     ];
 
     /// <summary>Writes one row for each cell and instance.</summary>
@@ -24,7 +24,7 @@ public static class FeedbackTable
             await group.WriteAsync(Fields[1], [.. loops.Select(l => l.Instance)]);
             for (var i = KeyColumns; i < Fields.Length; i++)
             {
-                await group.WriteAsync<double>(Fields[i], loops.Select(l => GetValues(l)[i - KeyColumns]).ToArray());
+                await NumberColumn.WriteAsync(group, Fields[i], loops.Select(l => GetValues(l)[i - KeyColumns]));
             }
         });
 

@@ -79,7 +79,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<int>("path"), new DataField<string>("settings"),
-            .. names.Select(name => new DataField<double>(name)),
+            .. names.Select(NumberColumn.Create),
         ];
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         AtomicFile.Write(path, to => ChecksummedParquet.WriteAsync(to, fields, async group =>
@@ -90,7 +90,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
                 fields[2], [.. cases.SelectMany(c => Enumerable.Repeat(FormatSettings(c.Settings), c.Count))]);
             foreach (var (field, measure) in fields.Skip(3).Zip(measures))
             {
-                await group.WriteAsync<double>(field, cases.SelectMany(c => c.Values[measure]!).ToArray());
+                await NumberColumn.WriteAsync(group, field, cases.SelectMany(c => c.Values[measure]!));
             }
         }, ChecksummedParquet.Compressed).GetAwaiter().GetResult());
     }
@@ -140,7 +140,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         var columns = new Dictionary<string, double[]>();
         foreach (var (column, field) in file.Fields.Index().Skip(3))
         {
-            columns[field.Name] = await file.ReadAsync<double>(column);
+            columns[field.Name] = await file.ReadNumbersAsync(column);
         }
 
         double[]?[] values = [.. folder.Campaign.Measures.Select(

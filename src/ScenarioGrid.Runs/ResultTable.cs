@@ -60,7 +60,7 @@ public sealed class ResultTable
             .. _grid.Axes.Select(a => new DataField<double>(GetColumnName(a.Name, null))),
             new DataField<int>("paths"),
             new DataField<string>(ErrorColumn),
-            .. estimates.Select(name => new DataField<double>(name)),
+            .. estimates.Select(NumberColumn.Create),
             .. pathCounts.Select(name => new DataField<int>(name)),
             new DataField<string>(PackedColumn),
         ];
@@ -244,7 +244,8 @@ public sealed class ResultTable
         if (position < estimateColumns)
         {
             var (estimate, field) = Math.DivRem(position, EstimateSuffixes.Length);
-            await AddAsync(group, column, results.Select(r => GetEstimateField(r, estimate, field)).ToArray());
+            var values = results.Select(r => GetEstimateField(r, estimate, field));
+            await NumberColumn.WriteAsync(group, _fields[column], values);
         }
         else if (position < estimateColumns + _partialMeasures.Length)
         {
@@ -266,7 +267,7 @@ public sealed class ResultTable
         {
             TypeCode.Int64 => await file.ReadAsync<long>(column),
             TypeCode.Int32 => await file.ReadAsync<int>(column),
-            TypeCode.Double => await file.ReadAsync<double>(column),
+            TypeCode.Double => await file.ReadNumbersAsync(column),
             _ => await file.ReadTextsAsync(column),
         };
 }

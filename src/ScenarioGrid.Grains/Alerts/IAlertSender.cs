@@ -7,6 +7,6 @@ internal interface IAlertSender
     /// <param name="webhook">The name that the operator gave to the target.</param>
     /// <param name="id">The idempotency key.</param>
     /// <param name="body">The JSON message.</param>
-    /// <returns>Null if the target has accepted the alert, and otherwise the reason, without the URL.</returns>
-    Task<string?> SendAsync(string webhook, string id, byte[] body);
+    /// <returns>Null if the target has accepted the alert, and otherwise the failure.</returns>
+    Task<AlertFailure?> SendAsync(string webhook, string id, byte[] body);
 }

@@ -32,11 +32,11 @@ internal sealed class WebhookSender(MonitoringOptions options, TimeProvider time
         return "v1," + Convert.ToBase64String(HMACSHA256.HashData(key, content));
     }
 
-    public async Task<string?> SendAsync(string webhook, string id, byte[] body)
+    public async Task<AlertFailure?> SendAsync(string webhook, string id, byte[] body)
     {
         if (!options.Webhooks.TryGetValue(webhook, out var target))
         {
-            return "this silo has no webhook of that name";
+            return new("this silo has no webhook of that name");
         }
 
         var timestamp = time.GetUtcNow().ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
@@ -50,19 +50,24 @@ internal sealed class WebhookSender(MonitoringOptions options, TimeProvider time
         try
         {
             using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-            return response.IsSuccessStatusCode
-                ? null
-                : FormattableString.Invariant($"the webhook responded with HTTP {(int)response.StatusCode}");
+            var reason = FormattableString.Invariant($"the webhook responded with HTTP {(int)response.StatusCode}");
+            return response.IsSuccessStatusCode ? null : new(reason, GetWait(response.Headers.RetryAfter));
         }
         catch (HttpRequestException e)
         {
-            return $"the request failed ({e.HttpRequestError})";
+            return new($"the request failed ({e.HttpRequestError})");
         }
         catch (OperationCanceledException)
         {
-            return FormattableString.Invariant($"the webhook did not respond within {TimeoutSeconds} s");
+            return new(FormattableString.Invariant($"the webhook did not respond within {TimeoutSeconds} s"));
         }
     }
 
     public void Dispose() => _http.Dispose();
+
+    private TimeSpan GetWait(RetryConditionHeaderValue? header)
+    {
+        var wait = header?.Delta ?? header?.Date - time.GetUtcNow();
+        return wait > TimeSpan.Zero ? wait.Value : TimeSpan.Zero;
+    }
 }

@@ -26,7 +26,8 @@ internal sealed class CampaignGrain(CoordinatorServices services, CampaignStorag
 
     private const string ReminderName = "resume";
 
-    private static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
+    /// <summary>The period of the reminder that resumes a campaign, whatever the interval of monitors.</summary>
+    public static readonly TimeSpan ReminderPeriod = TimeSpan.FromMinutes(1);
 
     /// <summary>The time for which the grain answers silos that have not yet seen the end of the campaign.</summary>
     private static readonly TimeSpan Linger = TimeSpan.FromSeconds(1);

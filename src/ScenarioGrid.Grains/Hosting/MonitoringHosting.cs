@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Grains.Coordination;
 using ScenarioGrid.Grains.Instances;
 using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Grains.Snapshots;
@@ -22,7 +23,10 @@ public static class MonitoringHosting
         silo.Services.AddSingleton<RegistryService>();
         silo.Services.AddSingleton<IRegistryService>(services => services.GetRequiredService<RegistryService>());
         silo.Services.AddMonitors();
-        silo.Configure<ReminderOptions>(reminders => reminders.MinimumReminderPeriod = options.MinInterval);
+
+        // Orleans rejects any reminder with a shorter period.
+        var shortestPeriod = new[] { options.MinInterval, CampaignGrain.ReminderPeriod }.Min();
+        silo.Configure<ReminderOptions>(reminders => reminders.MinimumReminderPeriod = shortestPeriod);
         return silo;
     }
 }

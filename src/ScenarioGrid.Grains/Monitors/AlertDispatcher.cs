@@ -27,6 +27,9 @@ internal sealed class AlertDispatcher(StoredValue<MonitorRecord> stored, Monitor
     /// <summary>The time of each webhook's next round. It applies while no newer alert has been added.</summary>
     private readonly Dictionary<string, (DateTimeOffset Time, string Newest)> _nextRounds = [];
 
+    /// <summary>The time before which each webhook has asked to get no request, even for a newer alert.</summary>
+    private readonly Dictionary<string, DateTimeOffset> _pauses = [];
+
     /// <summary>Sends the alerts that are due, and returns the time until the next attempt, or null for none.</summary>
     public async Task<TimeSpan?> DeliverAsync()
     {
@@ -49,6 +52,11 @@ internal sealed class AlertDispatcher(StoredValue<MonitorRecord> stored, Monitor
             var unstored = monitor;
             foreach (var (entry, alert) in monitor.GetPending(webhook))
             {
+                if (IsPaused(webhook))
+                {
+                    break;
+                }
+
                 var error = await SendAsync(unstored, entry, alert);
                 if (error is not null && alert.Attempts < MaxBlockingAttempts)
                 {
@@ -67,7 +75,7 @@ internal sealed class AlertDispatcher(StoredValue<MonitorRecord> stored, Monitor
             var newest = monitor.GetPending(webhook).Last().Alert.Id;
             var next = _nextRounds.GetValueOrDefault(webhook);
             var wait = next.Time - services.Time.GetUtcNow();
-            if (wait > TimeSpan.Zero && next.Newest == newest)
+            if (wait > TimeSpan.Zero && (next.Newest == newest || IsPaused(webhook)))
             {
                 return wait;
             }
@@ -87,15 +95,24 @@ internal sealed class AlertDispatcher(StoredValue<MonitorRecord> stored, Monitor
             var error = await SendAsync(monitor, entry, alert);
             var now = services.Time.GetUtcNow();
             var attempts = alert.Attempts + 1;
-            var delay = error is null ? TimeSpan.Zero : Backoff.GetDelay(attempts, FirstRetryDelay, MaxRetryDelay);
-            _nextRounds[webhook] = (now + delay, newest);
+            _nextRounds[webhook] = (error is null ? now : GetRetryTime(alert, now), newest);
             await stored.UpdateAsync(current => current?.RecordAttempt(alert, error, monitor.CountMissed(alert), now));
             _accepted.Remove(alert.Id);
-            if (error is null || attempts < MaxBlockingAttempts || now > end)
+            if (error is null || attempts < MaxBlockingAttempts || now > end || IsPaused(webhook))
             {
                 return;
             }
         }
+    }
+
+    private bool IsPaused(string webhook) => _pauses.GetValueOrDefault(webhook) > services.Time.GetUtcNow();
+
+    /// <summary>Returns the time of the next attempt. The backoff starts at the end of any pause.</summary>
+    private DateTimeOffset GetRetryTime(AlertDelivery alert, DateTimeOffset now)
+    {
+        var backoff = Backoff.GetDelay(alert.Attempts + 1, FirstRetryDelay, MaxRetryDelay);
+        var start = new[] { now, _pauses.GetValueOrDefault(alert.Webhook) }.Max();
+        return new[] { start + Backoff.AddJitter(backoff, alert.Id), now + MaxRetryDelay }.Min();
     }
 
     private async Task<string?> SendAsync(MonitorRecord monitor, MonitorEntry entry, AlertDelivery alert)
@@ -108,17 +125,18 @@ internal sealed class AlertDispatcher(StoredValue<MonitorRecord> stored, Monitor
         var name = monitor.Definition.Name;
         var superseded = monitor.CountMissed(alert);
         var message = AlertMessage.Create(monitor.Owner, name, entry, superseded, services.Options.PublicUrl);
-        var error = await services.Sender.SendAsync(alert.Webhook, alert.Id, message.ToJson());
-        if (error is null)
+        var failure = await services.Sender.SendAsync(alert.Webhook, alert.Id, message.ToJson());
+        if (failure is null)
         {
             _accepted.Add(alert.Id);
         }
         else
         {
+            _pauses[alert.Webhook] = services.Time.GetUtcNow() + new[] { failure.RetryAfter, MaxRetryDelay }.Min();
             services.Log.LogWarning("alert {Alert} of monitor {Monitor} of {Owner} did not reach {Webhook}: {Error}",
-                alert.Id, name, monitor.Owner, alert.Webhook, error);
+                alert.Id, name, monitor.Owner, alert.Webhook, failure.Reason);
         }
 
-        return error;
+        return failure?.Reason;
     }
 }

@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using System.Text;
+
 namespace ScenarioGrid.Grains.Monitors;
 
 /// <summary>The delays between repeated attempts.</summary>
@@ -11,6 +14,10 @@ internal static class Backoff
         var delay = first * (1 << Math.Clamp(failures - 1, 0, MaxDoublings));
         return delay < max ? delay : max;
     }
+
+    /// <summary>Shortens a delay by up to a half, so that senders with different keys do not retry together.</summary>
+    public static TimeSpan AddJitter(TimeSpan delay, string key) =>
+        delay * (1 - SHA256.HashData(Encoding.UTF8.GetBytes(key))[0] / (2.0 * byte.MaxValue));
 
     /// <summary>Returns the time until the next poll of a run: a tenth of its age, from 0.1 s to 5 s.</summary>
     public static TimeSpan GetPollDelay(TimeSpan age) =>

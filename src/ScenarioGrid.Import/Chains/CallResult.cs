@@ -28,6 +28,19 @@ internal sealed class CallResult(ContractCall call, byte[] data, RpcEndpoint end
     /// <summary>The number of whole words.</summary>
     public int WordCount => data.Length / WordBytes;
 
+    /// <summary>Checks the calls of a function that a contract may lack. One that fails alone does not mean 0.
+    /// </summary>
+    /// <param name="results">The results of the function for several items.</param>
+    /// <param name="items">The name of the items, such as "reserves".</param>
+    public static void RequireAllOrNone(IEnumerable<CallResult> results, string items)
+    {
+        var bySuccess = results.ToLookup(result => result.Succeeded);
+        if (bySuccess.Count > 1)
+        {
+            throw bySuccess[false].First().Invalid($"nothing, although it answers for other {items}");
+        }
+    }
+
     /// <summary>Returns an unsigned integer of at most the given number of bits.</summary>
     public BigInteger GetUnsigned(int word = 0, int bits = 256)
     {

@@ -23,4 +23,23 @@ public sealed record ChainOptions(RpcOptions Rpc)
 
     /// <summary>Receives the name of the current step and its completed fraction.</summary>
     public Action<string, double> OnProgress { get; init; } = (_, _) => { };
+
+    /// <summary>Returns the error for a failed action, with a remedy that fits these options.</summary>
+    internal ImportException Translate(RpcRejectionException rejection, string action) => rejection.ToImportException(
+        action, Block is null
+            ? "run the command again, or use an archive node"
+            : "use an archive node, or leave out --block to read the latest block");
+
+    /// <summary>Awaits a request, and turns its rejection into an <see cref="ImportException"/>.</summary>
+    internal async Task<T> TranslateAsync<T>(Task<T> request, string action)
+    {
+        try
+        {
+            return await request;
+        }
+        catch (RpcRejectionException e)
+        {
+            throw Translate(e, action);
+        }
+    }
 }

@@ -47,24 +47,25 @@ internal sealed class ChainReader : IDisposable
     /// <param name="contract">The contract to import.</param>
     public static async Task<ChainReader> OpenAsync(ChainNode node, ChainOptions options, Address contract)
     {
-        var chainId = await TranslateAsync(node.GetChainIdAsync(), "reading the chain id");
+        var chainId = await options.TranslateAsync(node.GetChainIdAsync(), "reading the chain id");
         if (options.ChainId is { } expected && expected != chainId)
         {
             throw new ImportException(ImportFailure.InvalidInput,
                 $"the node serves chain {chainId}, but --chain-id is {expected}; use an endpoint of that chain");
         }
 
-        var head = await TranslateAsync(node.GetBlockAsync(chainId, number: null), "reading the latest block");
-        var block = await TranslateAsync(BlockChoice.ChooseAsync(node, options, head), "reading the block");
+        var head = await options.TranslateAsync(node.GetBlockAsync(chainId, number: null), "reading the latest block");
+        var block = await options.TranslateAsync(BlockChoice.ChooseAsync(node, options, head), "reading the block");
         var doubtsEmpty = !block.IsOnDevelopmentChain;
         var action = $"reading the state of block {block.Number}";
-        if (!await TranslateAsync(node.HasCodeAsync(contract, block.Number, doubtsEmpty), action))
+        if (!await options.TranslateAsync(node.HasCodeAsync(contract, block.Number, doubtsEmpty), action))
         {
             throw new ImportException(ImportFailure.InvalidInput, $"there is no contract at {contract} on {block}; "
                 + "check the address, the chain of the endpoint and the block");
         }
 
-        var hasMulticall = await TranslateAsync(node.HasCodeAsync(Multicall, block.Number, doubtsEmpty), action);
+        var hasMulticall = await options.TranslateAsync(
+            node.HasCodeAsync(Multicall, block.Number, doubtsEmpty), action);
         var cache = new CallCache(options.CacheFolder, block, contract.ToString());
         options.OnMessage($"reading {block}" + (cache.Count > 0 ? $"; resuming with {cache.Count} cached calls" : ""));
         if (!hasMulticall)
@@ -120,12 +121,12 @@ internal sealed class ChainReader : IDisposable
     }
 
     /// <summary>Reads one slot of a contract's storage.</summary>
-    public Task<BigInteger> GetStorageAsync(Address address, BigInteger slot) =>
-        TranslateAsync(Node.GetStorageAsync(address, slot, Block.Number), $"reading the storage of {address}");
+    public Task<BigInteger> GetStorageAsync(Address address, BigInteger slot) => Options.TranslateAsync(
+        Node.GetStorageAsync(address, slot, Block.Number), $"reading the storage of {address}");
 
     /// <summary>Returns the header of an earlier block.</summary>
     public Task<PinnedBlock> GetBlockAsync(long number) =>
-        TranslateAsync(Node.GetBlockAsync(Block.ChainId, number), $"reading block {number}");
+        Options.TranslateAsync(Node.GetBlockAsync(Block.ChainId, number), $"reading block {number}");
 
     /// <summary>Checks that the block was not replaced by a reorganisation while it was read.</summary>
     public async Task ConfirmBlockAsync()
@@ -141,18 +142,6 @@ internal sealed class ChainReader : IDisposable
     public void ClearCache() => _cache.Clear();
 
     public void Dispose() => _cache.Dispose();
-
-    private static async Task<T> TranslateAsync<T>(Task<T> request, string action)
-    {
-        try
-        {
-            return await request;
-        }
-        catch (RpcRejectionException e)
-        {
-            throw e.ToImportException(action);
-        }
-    }
 
     /// <summary>Returns the number of calls that were answered, which is 0 if the batch must be smaller.</summary>
     private async Task<int> SendBatchAsync(ContractCall[] batch)
@@ -171,7 +160,7 @@ internal sealed class ChainReader : IDisposable
         }
         catch (RpcRejectionException e)
         {
-            throw e.ToImportException($"calling {batch[0]} at block {Block.Number}");
+            throw Options.Translate(e, $"calling {batch[0]} at block {Block.Number}");
         }
     }
 

@@ -5,7 +5,10 @@ namespace ScenarioGrid.Import.Chains;
 
 /// <summary>Finds the accounts that an event names, in ranges of blocks that the provider accepts.</summary>
 /// <remarks>Scanned ranges are cached for all later imports, so that the next import scans only new blocks.</remarks>
-internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposable
+/// <param name="chain">The chain.</param>
+/// <param name="query">The event.</param>
+/// <param name="cacheName">The start of the key in the cache.</param>
+internal sealed class LogScan(ChainReader chain, AccountEvent query, string cacheName = "logs") : IDisposable
 {
     /// <summary>The most accounts that an import accepts.</summary>
     public const int MaxAccounts = 2_000_000;
@@ -16,23 +19,26 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
     private const int ManyRequests = 5000;
 
     private readonly CacheFile _cache = new(chain.Options.CacheFolder,
-        $"logs {chain.Block.ChainId} {query.Contract} {string.Join(' ', query.GetTopics())}");
+        $"{cacheName} {chain.Block.ChainId} {query.Contract} {string.Join(' ', query.GetTopics())}");
 
     private readonly HashSet<Address> _accounts = [];
     private long _remainingBlocks;
     private long _totalBlocks;
     private long _announcedSize;
 
+    /// <summary>The text that ends the message if the node refuses the logs.</summary>
+    public string Advice { get; init; } = "";
+
     /// <summary>The first block of the last scan.</summary>
     public long FirstBlock { get; private set; }
 
     /// <summary>Returns the accounts up to the pinned block. The cache may add accounts of other blocks.</summary>
-    /// <param name="fromBlock">The first block, or null for the block in which the contract was deployed.</param>
+    /// <param name="fromBlock">The first block.</param>
     /// <param name="maxRange">The most blocks in one request, or null to find the provider's limit.</param>
     /// <exception cref="ImportException">The node gives no usable answer.</exception>
-    public async Task<IReadOnlySet<Address>> RunAsync(long? fromBlock, long? maxRange)
+    public async Task<IReadOnlySet<Address>> RunAsync(long fromBlock, long? maxRange)
     {
-        FirstBlock = fromBlock ?? await FindDeploymentAsync();
+        FirstBlock = fromBlock;
         var gaps = FindGaps(ReadCache());
         _totalBlocks = gaps.Sum(gap => gap.Length);
         _remainingBlocks = _totalBlocks;
@@ -70,8 +76,8 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
 
     public void Dispose() => _cache.Dispose();
 
-    /// <summary>Finds the first block with the contract's code by bisection. It is 0 without an archive node.</summary>
-    private async Task<long> FindDeploymentAsync()
+    /// <summary>Finds the first block with the contract's code by bisection. It is null without old state.</summary>
+    public async Task<long?> FindDeploymentAsync()
     {
         long low = 0;
         var high = chain.Block.Number;
@@ -89,14 +95,13 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
                     low = middle + 1;
                 }
             }
+
+            return low;
         }
         catch (RpcRejectionException)
         {
-            chain.Options.OnMessage("the node has no old state from which to find the contract's first block; "
-                + "to shorten the scan, give that block with --from-block");
+            return null;
         }
-
-        return low;
     }
 
     private List<BlockRange> ReadCache()
@@ -147,8 +152,9 @@ internal sealed class LogScan(ChainReader chain, AccountEvent query) : IDisposab
             }
             catch (RpcRejectionException e)
             {
-                var error = e.ToImportException($"reading the logs of blocks {range.First} to {range.Last}");
-                throw new ImportException(error.Failure, $"{error.Message}. With --borrowers FILE, no logs are read");
+                var error = e.ToImportException(
+                    $"reading the logs of blocks {range.First} to {range.Last}", "use a node that keeps them");
+                throw new ImportException(error.Failure, error.Message + Advice);
             }
         }
     }

@@ -14,9 +14,6 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
     private const int MinSampleBlocks = 100;
     private const int MaxSampleBlocks = 10_000;
 
-    /// <summary>Arbitrum One and Nova, whose contracts see Ethereum's block numbers instead of their own.</summary>
-    private static readonly long[] ChainsWithParentBlocks = [42_161, 42_170];
-
     /// <summary>Reads the clock. A governor without <c>CLOCK_MODE()</c> counts blocks.</summary>
     /// <param name="chain">The chain.</param>
     /// <param name="governor">The governor.</param>
@@ -25,7 +22,7 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
     {
         var results = await chain.CallEachAsync(governor, "CLOCK_MODE()", "clock()");
         var mode = results[0].Succeeded ? results[0].GetText() : "mode=blocknumber";
-        var now = results[1].Succeeded ? results[1].GetInteger(0, 1, MaxTimepoint) : chain.Block.Number;
+        var now = results[1].Succeeded ? results[1].GetInteger(0, 1, MaxTimepoint) : await ReadBlockNumberAsync(chain);
         var settings = mode.Split('&');
         if (settings.Contains("mode=timestamp"))
         {
@@ -44,8 +41,7 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
             return new GovernorClock(now, given, Origin.Assumed);
         }
 
-        var mayCountParentBlocks = !results[1].Succeeded && ChainsWithParentBlocks.Contains(chain.Block.ChainId);
-        return now != chain.Block.Number || mayCountParentBlocks
+        return now != chain.Block.Number
             ? throw Reject("the governor counts the blocks of another chain; give their length with --block-time")
             : new GovernorClock(now, await MeasureBlockTimeAsync(chain), Origin.Estimated);
     }
@@ -60,6 +56,13 @@ internal sealed record GovernorClock(long Now, double UnitSeconds, Origin Origin
             ? $"{name}()"
             : $"{name}() in blocks ({units}), times {ValueText.Number(UnitSeconds)} s";
         return new ImportedValue(name, ValueText.Duration(ToSeconds(units)), Origin, source);
+    }
+
+    /// <summary>Returns the block number that contracts see, which on Arbitrum is that of Ethereum.</summary>
+    private static async Task<long> ReadBlockNumberAsync(ChainReader chain)
+    {
+        var number = await chain.CallAsync(ChainReader.Multicall, "getBlockNumber()");
+        return number.Succeeded ? number.GetInteger(0, 1, MaxTimepoint) : chain.Block.Number;
     }
 
     private static async Task<double> MeasureBlockTimeAsync(ChainReader chain)

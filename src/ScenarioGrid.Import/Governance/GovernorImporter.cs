@@ -31,6 +31,9 @@ public sealed class GovernorImporter(Address address) : Importer(Kind, address)
     /// <summary>The dollar value that a proposal can take, or null to value the timelock's voting tokens.</summary>
     public double? Value { get; init; }
 
+    /// <summary>The quorum in whole tokens, or null to ask the governor for it.</summary>
+    public double? Quorum { get; init; }
+
     /// <summary>The length in seconds of the blocks that the governor counts, or null to measure it.</summary>
     public double? BlockSeconds { get; init; }
 
@@ -49,6 +52,8 @@ public sealed class GovernorImporter(Address address) : Importer(Kind, address)
         var votingTime = AddPeriods(dao, clock, periods, timelock);
         var token = await ReadTokenAsync(chain, result);
         var quorum = await AddQuorumAsync(chain, dao, clock, token);
+        dao.Assume("honestVotes", $"{ValueText.Number(TurnoutMultiple * quorum)} token",
+            $"{TurnoutMultiple} times the quorum; use the median turnout of recent votes");
         var supply = await ReadSupplyAsync(chain, clock, token);
         result.Facts.Read("supply", ValueText.Exact(supply), "the token's total supply");
         var treasury = await AddTreasuryAsync(chain, result, dao, token, timelock.Executor, supply);
@@ -117,25 +122,29 @@ public sealed class GovernorImporter(Address address) : Importer(Kind, address)
 
     private async Task<double> AddQuorumAsync(ChainReader chain, ValueList dao, GovernorClock clock, Erc20Token token)
     {
+        if (Quorum is { } given)
+        {
+            dao.Assume("quorum", $"{ValueText.Exact(given)} token", "--quorum");
+            return given;
+        }
+
         // quorum() reverts for the present, whose votes can still change.
         var results = await chain.CallAsync(
             [new(Address, "quorum(uint256)", clock.Now - 1), new(Address, "quorumVotes()")]);
-        var call = Array.Find(results, candidate => candidate.Succeeded) ?? results[0];
+        var call = Array.Find(results, candidate => candidate.Succeeded && !candidate.GetUnsigned().IsZero)
+            ?? throw new ImportException(ImportFailure.InvalidInput, "the quorum is unknown, because quorum() and "
+                + "quorumVotes() answer 0 or nothing. Some governors, such as Optimism's, have a quorum for each "
+                + "proposal; give the number of tokens with --quorum");
         var units = call.GetUnsigned();
-        var quorum = Math.Max(token.ToTokens(units), 1);
-        if (units >= BigInteger.Pow(10, token.Decimals))
-        {
-            var source = call == results[0] ? $"quorum({clock.Now - 1})" : "quorumVotes()";
-            dao.Read("quorum", $"{token.FormatTokens(units)} token", source);
-        }
-        else
+        if (units < BigInteger.Pow(10, token.Decimals))
         {
             dao.Assume("quorum", "1 token", $"the model's minimum; the real quorum is {token.FormatTokens(units)}");
+            return 1;
         }
 
-        dao.Assume("honestVotes", $"{ValueText.Number(TurnoutMultiple * quorum)} token",
-            $"{TurnoutMultiple} times the quorum; use the median turnout of recent votes");
-        return quorum;
+        var source = call == results[0] ? $"quorum({clock.Now - 1})" : "quorumVotes()";
+        dao.Read("quorum", $"{token.FormatTokens(units)} token", source);
+        return token.ToTokens(units);
     }
 
     private async Task<double> AddTreasuryAsync(

@@ -105,17 +105,25 @@ public sealed class SafeImporter(Address address) : Importer(Kind, address)
         return modules.Length;
     }
 
-    /// <summary>Reports the guard and the fallback handler, which have no getters.</summary>
+    /// <summary>Reports the guards and the fallback handler, which have no getters.</summary>
     private async Task AddHooksAsync(ChainReader chain, ImportResult result)
     {
         var guard = await ReadSlotAsync(chain, "guard_manager.guard.address");
+        var moduleGuard = await ReadSlotAsync(chain, "module_manager.module_guard.address");
         var handler = await ReadSlotAsync(chain, "fallback_manager.handler.address");
         result.Facts.Read("guard", guard.IsZero ? "none" : $"{guard}", "storage")
+            .Read("moduleGuard", moduleGuard.IsZero ? "none" : $"{moduleGuard}", "storage")
             .Read("fallbackHandler", handler.IsZero ? "none" : $"{handler}", "storage");
         if (!guard.IsZero)
         {
             result.Warn($"The guard {guard} can reject any transaction of the owners, which can prevent a theft or "
                 + "lock the funds. The campaign does not model it.");
+        }
+
+        if (!moduleGuard.IsZero)
+        {
+            result.Warn($"The module guard {moduleGuard} can reject any transaction of a module. The campaign does not "
+                + "model it.");
         }
     }
 

@@ -65,6 +65,7 @@ internal sealed partial class AaveCategory
     {
         var ids = Enumerable.Range(1, byte.MaxValue).ToArray();
         var data = await chain.CallAsync(ids.Select(id => new ContractCall(pool, "getEModeCategoryData(uint8)", id)));
+        CallResult.RequireAllOrNone(data, "categories");
         var defined = Array.FindAll(ids, id => data[id - 1].Succeeded && GetThreshold(data[id - 1]) > 0);
         var bitmaps = await chain.CallForEachAsync(defined, id =>
         [
@@ -72,6 +73,11 @@ internal sealed partial class AaveCategory
             new(pool, "getEModeCategoryBorrowableBitmap(uint8)", id),
             new(pool, "getEModeCategoryLtvzeroBitmap(uint8)", id),
         ]);
+        foreach (var function in bitmaps.SelectMany(results => results.Index()).GroupBy(call => call.Index))
+        {
+            CallResult.RequireAllOrNone(function.Select(call => call.Item), "categories");
+        }
+
         return [.. defined.Zip(bitmaps, (id, results) => new AaveCategory(id, data[id - 1], results))];
     }
 

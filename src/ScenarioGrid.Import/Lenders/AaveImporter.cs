@@ -23,6 +23,10 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
     /// <summary>Version 3.5 stopped rounding an account's mean threshold.</summary>
     private const int Revision35 = 9;
 
+    /// <summary>Version 3.7 removed isolation mode, and no longer asks the sentinel that its provider may name.
+    /// </summary>
+    private const int Revision37 = 11;
+
     /// <summary>The supply of a stable debt token accrues at a mean rate, so it only approximates the sum.</summary>
     private const int StableToleranceDivisor = 1000;
 
@@ -53,7 +57,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         var oracle = provider[0].GetAddress();
         var toDollars = await ReadCurrencyAsync(chain, oracle);
         var reserves = await AaveReserve.ReadAsync(
-            chain, Address, oracle, head[0].GetAddresses(0, AaveReserve.MaxCount));
+            chain, Address, oracle, head[0].GetAddresses(0, AaveReserve.MaxCount), hasCeilings: revision < Revision37);
         if (revision >= Revision33 && reserves is [{ Deficit: null }, ..])
         {
             throw head[2].Invalid("a revision that records deficits, but getReserveDeficit() does not answer");
@@ -74,7 +78,7 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
         AddRules(files.Parameters, result, revision, hasDeficits: reserves[0].Deficit is not null);
         AddDeficits(result, files, reserves, toDollars);
         AddInterest(result, files.Parameters, book);
-        await AddSentinelAsync(chain, files.Parameters, provider[1].GetAddress());
+        await AddSentinelAsync(chain, files.Parameters, revision < Revision37 ? provider[1].GetAddress() : default);
         DescribeReserves(result, reserves, book);
         await files.AddCampaignAsync(chain);
     }

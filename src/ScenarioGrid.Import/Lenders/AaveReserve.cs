@@ -28,7 +28,7 @@ internal sealed class AaveReserve
     private readonly CallResult _price;
     private BigInteger? _scaledSupply;
 
-    private AaveReserve(Erc20Token token, CallResult[] results)
+    private AaveReserve(Erc20Token token, CallResult[] results, bool hasCeilings)
     {
         var data = results[0];
         Token = token;
@@ -40,6 +40,7 @@ internal sealed class AaveReserve
         RateStrategy = data.GetAddress(11);
         _storedDebtIndex = data.GetUnsigned(3, 128);
         _scaledTreasuryShare = data.GetUnsigned(12, 128);
+        DebtCeiling = hasCeilings ? GetBits(212, 40) / CeilingUnits : 0;
         IsolatedDebt = (double)data.GetUnsigned(14, 128) / CeilingUnits;
 
         // The indexes in the reserve's data are those of its last transaction. These include interest since then.
@@ -98,7 +99,7 @@ internal sealed class AaveReserve
     public double IsolatedDebt { get; }
 
     /// <summary>The dollars that may be borrowed against the asset, or 0 if it is not isolated.</summary>
-    public double DebtCeiling => GetBits(212, 40) / CeilingUnits;
+    public double DebtCeiling { get; }
 
     public bool IsIsolated => DebtCeiling > 0;
 
@@ -148,7 +149,9 @@ internal sealed class AaveReserve
     public static double ToBonus(long basisPoints) => Math.Max(basisPoints - BasisPoints, 0) / BasisPoints;
 
     /// <summary>Reads the reserves of the given assets.</summary>
-    public static async Task<AaveReserve[]> ReadAsync(ChainReader chain, Address pool, Address oracle, Address[] assets)
+    /// <remarks>A pool without isolation mode ignores the bits of a debt ceiling, which may still be set.</remarks>
+    public static async Task<AaveReserve[]> ReadAsync(
+        ChainReader chain, Address pool, Address oracle, Address[] assets, bool hasCeilings)
     {
         var tokens = await Erc20Token.ReadAsync(chain, assets);
         var results = await chain.CallForEachAsync(assets, asset =>
@@ -162,17 +165,9 @@ internal sealed class AaveReserve
             new(pool, "getLiquidationGracePeriod(address)", asset),
         ]);
 
-        // A pool has a function for all reserves or for none, so a single failure does not mean a value of 0.
-        foreach (var call in (int[])[DeficitCall, GraceCall])
-        {
-            var failed = results.Select(result => result[call]).Where(result => !result.Succeeded).ToList();
-            if (failed.Count > 0 && failed.Count < assets.Length)
-            {
-                throw failed[0].Invalid("nothing, although it answers for other reserves");
-            }
-        }
-
-        var reserves = tokens.Zip(results, (token, result) => new AaveReserve(token, result)).ToArray();
+        CallResult.RequireAllOrNone(results.Select(result => result[DeficitCall]), "reserves");
+        CallResult.RequireAllOrNone(results.Select(result => result[GraceCall]), "reserves");
+        var reserves = tokens.Zip(results, (token, result) => new AaveReserve(token, result, hasCeilings)).ToArray();
         if (reserves.DistinctBy(reserve => reserve.Id).Count() < reserves.Length)
         {
             throw results[0][0].Invalid("a reserve id that occurs twice");
@@ -191,7 +186,8 @@ internal sealed class AaveReserve
         foreach (var (reserve, total) in reserves.Zip(totals))
         {
             reserve.ScaledDebt = total[0].GetUnsigned(0, 128);
-            reserve.StableDebt = total[1].Succeeded ? total[1].GetUnsigned(0, 128) : 0;
+            var mayHaveStableDebt = reserve is { StableDebtToken.IsZero: false, Deficit: null };
+            reserve.StableDebt = total[1].Succeeded || mayHaveStableDebt ? total[1].GetUnsigned(0, 128) : 0;
             reserve.Cash = total[total[2].Succeeded ? 2 : 3].GetUnsigned(0, 128);
             reserve._scaledSupply = total[4].Succeeded ? total[4].GetUnsigned(0, 128) : null;
             reserve.PriceDescription = OracleDescription.Decode(total[5]);

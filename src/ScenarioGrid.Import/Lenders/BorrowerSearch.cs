@@ -10,6 +10,9 @@ internal static class BorrowerSearch
     /// </summary>
     private const int MaxRepeats = 5;
 
+    private const string ScanAdvice = ". With --from-block N, the scan starts at a later block, such as the contract's "
+        + "first. With --borrowers FILE, no logs are read";
+
     /// <summary>Reads the accounts of the listed borrowers and of those that the logs name.</summary>
     /// <param name="chain">The chain.</param>
     /// <param name="borrowEvent">The event that names a debtor.</param>
@@ -27,7 +30,7 @@ internal static class BorrowerSearch
         }
 
         using var scan = options.Borrowers is null || options.FromBlock is not null
-            ? new LogScan(chain, borrowEvent)
+            ? new LogScan(chain, borrowEvent) { Advice = ScanAdvice }
             : null;
         T[] accounts = [];
         List<string> gaps = [];
@@ -63,7 +66,14 @@ internal static class BorrowerSearch
             yield break;
         }
 
-        yield return await scan.RunAsync(options.FromBlock, options.MaxLogRange);
+        var first = options.FromBlock ?? await scan.FindDeploymentAsync();
+        if (first is null)
+        {
+            chain.Options.OnMessage("the node has no old state from which to find the contract's first block; "
+                + "to shorten the scan, give that block with --from-block");
+        }
+
+        yield return await scan.RunAsync(first ?? 0, options.MaxLogRange);
         for (var attempt = 1; attempt <= MaxRepeats; attempt++)
         {
             await chain.Node.WaitAsync(attempt, "the logs do not name all borrowers");
@@ -72,7 +82,10 @@ internal static class BorrowerSearch
 
         chain.Options.OnMessage("debt is missing, so all logs are scanned again");
         scan.ClearCache();
-        yield return await scan.RunAsync(options.FromBlock, options.MaxLogRange);
+
+        // A brief fault of the node may have given too late a first block.
+        first = options.FromBlock ?? await scan.FindDeploymentAsync();
+        yield return await scan.RunAsync(first ?? 0, options.MaxLogRange);
 
         // The provider may have left out events, so its answers must not be used again.
         scan.ClearCache();
@@ -87,6 +100,7 @@ internal static class BorrowerSearch
 
         var earlier = scan.FirstBlock > 0 ? $"Scan blocks before {scan.FirstBlock} with --from-block. " : "";
         var range = options.MaxLogRange is null ? "--log-range 1000" : "a smaller --log-range";
-        return $"{earlier}If the provider omits logs without an error, try {range}, another provider or --borrowers";
+        return $"{earlier}If the provider omits logs without an error, try {range} or another provider. If it has "
+            + "pruned them, list the earlier borrowers with --borrowers, and scan the rest with --from-block";
     }
 }

@@ -153,7 +153,12 @@ public sealed class MorphoImporter(Address morpho, string marketId, LenderOption
         }
 
         result.Facts.Read("publicAllocator", allocator.Address.ToString(), "confirmed by its MORPHO()");
-        var inflows = await allocator.ReadInflowsAsync(market, _id, options.MaxLogRange);
+        if (await allocator.FindVaultsAsync(options.MaxLogRange) is not { } vaults)
+        {
+            return LeaveEmpty("only an archive node that serves the Public Allocator's old logs can list all vaults");
+        }
+
+        var inflows = await allocator.ReadInflowsAsync(vaults, market, _id);
         foreach (var (vault, units) in inflows)
         {
             result.Facts.Estimate($"reallocatable.{vault}", loanToken.FormatTokens(units), "flowCaps() and config()");

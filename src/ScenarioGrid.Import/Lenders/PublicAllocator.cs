@@ -65,17 +65,37 @@ internal sealed class PublicAllocator
             + $"{chain.Block}; check the address");
     }
 
+    /// <summary>Returns all vaults that have set flow caps, or null if the node cannot show that none is missing.
+    /// </summary>
+    /// <remarks>No total would reveal a missing vault, and a pruned node may answer an empty list for old logs. The
+    /// logs are therefore trusted only if the node has the state from before the allocator's first block.</remarks>
+    /// <param name="maxLogRange">The most blocks in one request for logs, or null to find the provider's limit.</param>
+    public async Task<Address[]?> FindVaultsAsync(long? maxLogRange)
+    {
+        _chain.Options.OnMessage("searching for the vaults of the Public Allocator");
+
+        // The cache under the default name may hold the answers of a pruned node.
+        using var scan = new LogScan(_chain, GetFlowCapsEvent(Address), cacheName: "archived logs");
+        try
+        {
+            return await scan.FindDeploymentAsync() is { } first && (first == 0 || await WasAbsentAsync(first - 1))
+                ? [.. (await scan.RunAsync(first, maxLogRange)).Order()]
+                : null;
+        }
+        catch (Exception e) when (e is ImportException or RpcRejectionException)
+        {
+            _chain.Options.OnMessage(e.Message);
+            return null;
+        }
+    }
+
     /// <summary>Returns the vaults that can move deposits into a market, with the amounts in base units.</summary>
+    /// <param name="vaults">The result of <see cref="FindVaultsAsync"/>.</param>
     /// <param name="market">The market.</param>
     /// <param name="id">Its id.</param>
-    /// <param name="maxLogRange">The most blocks in one request for logs, or null to find the provider's limit.</param>
     public async Task<(Address Vault, BigInteger Units)[]> ReadInflowsAsync(
-        MorphoMarket market, BigInteger id, long? maxLogRange)
+        Address[] vaults, MorphoMarket market, BigInteger id)
     {
-        // No total would reveal a missing vault, so the scan always starts at the allocator's first block.
-        _chain.Options.OnMessage("searching for the vaults of the Public Allocator");
-        using var scan = new LogScan(_chain, GetFlowCapsEvent(Address));
-        Address[] vaults = [.. (await scan.RunAsync(fromBlock: null, maxLogRange)).Order()];
         var flowCaps = await _chain.CallAsync(vaults.Select(vault => CreateFlowCapsCall(Address, vault, id)), "vaults");
         var open = vaults.Zip(flowCaps, (vault, caps) => (Vault: vault, MaxIn: caps.GetUnsigned(0, 128)))
             .Where(flow => flow.MaxIn > 0).ToArray();
@@ -89,6 +109,15 @@ internal sealed class PublicAllocator
         var inflows = open.Zip(
             states, (flow, state) => (flow.Vault, Units: BigInteger.Min(flow.MaxIn, GetRoom(market, state))));
         return [.. inflows.Where(inflow => inflow.Units > 0)];
+    }
+
+    /// <summary>Returns true if the node has the state of a block, and the allocator is not in it.</summary>
+    /// <remarks>Some nodes answer "no code" for state that they lack, so an older contract must have code.</remarks>
+    private async Task<bool> WasAbsentAsync(long block)
+    {
+        var node = _chain.Node;
+        var hasState = await node.HasCodeAsync(_morpho, block) || await node.HasCodeAsync(ChainReader.Multicall, block);
+        return hasState && !await node.HasCodeAsync(Address, block, doubtsEmpty: !_chain.Block.IsOnDevelopmentChain);
     }
 
     private static ContractCall CreateFlowCapsCall(Address allocator, Address vault, BigInteger id) =>

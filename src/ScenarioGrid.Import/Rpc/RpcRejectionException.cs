@@ -67,11 +67,11 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
 
     /// <summary>Returns the error for the user.</summary>
     /// <param name="action">The action that failed, such as "reading the chain id".</param>
-    public ImportException ToImportException(string action) => Cause switch
+    /// <param name="ifPruned">The remedy if the node no longer has the data.</param>
+    public ImportException ToImportException(string action, string ifPruned) => Cause switch
     {
         RejectionCause.MissingState => new(ImportFailure.MissingState,
-            $"{action} failed, because the node does not keep the data of that block ({Message}); use an archive "
-            + "node, or leave out --block to read the latest block"),
+            $"{action} failed, because the node does not keep the data of that block ({Message}); {ifPruned}"),
         RejectionCause.Lagging => new(ImportFailure.MissingState,
             $"{action} failed, because the node does not have the block ({Message}); try again later, or choose "
             + "another block with --block"),
@@ -95,7 +95,7 @@ internal sealed partial class RpcRejectionException(RejectionCause cause, string
     private static partial Regex Lagging();
 
     [GeneratedRegex(
-        "missing trie|prun|archive|historical state|state.*(not available|unavailable)|BlockOutOfRange",
+        "missing trie|prun|archive|historical state|state.*(not available|unavailable)|no state|BlockOutOfRange",
         RegexOptions.IgnoreCase)]
     private static partial Regex MissingState();
 

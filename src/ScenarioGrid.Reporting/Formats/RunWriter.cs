@@ -100,7 +100,7 @@ public static class RunWriter
         DataField[] fields =
         [
             new DataField<long>("cell"), new DataField<string>("measure"), new DataField<double>("seconds"),
-            .. CellSeries.Levels.Select(q => new DataField<double>(FormattableString.Invariant($"p{q * 100:0}"))),
+            .. CellSeries.Levels.Select(q => NumberColumn.Create(FormattableString.Invariant($"p{q * 100:0}"))),
         ];
         return ChecksummedParquet.WriteAsync(to, fields, async group =>
         {
@@ -109,7 +109,7 @@ public static class RunWriter
             await group.WriteAsync<double>(fields[2], rows.Select(r => r.Seconds).ToArray());
             for (var q = 0; q < CellSeries.Levels.Count; q++)
             {
-                await group.WriteAsync<double>(fields[3 + q], rows.Select(r => r.Values[q]).ToArray());
+                await NumberColumn.WriteAsync(group, fields[3 + q], rows.Select(r => r.Values[q]));
             }
         });
     }

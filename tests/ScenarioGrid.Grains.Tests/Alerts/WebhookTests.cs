@@ -37,8 +37,8 @@ public class WebhookTests
         }
 
         await connection.GetStream().WriteAsync(Encoding.ASCII.GetBytes(
-            $"HTTP/1.1 {status} Status\r\nLocation: /elsewhere\r\nContent-Length: 0\r\n\r\n"));
-        Assert.Equal(expected, await sending);
+            $"HTTP/1.1 {status} Status\r\nLocation: /elsewhere\r\nRetry-After: 30\r\nContent-Length: 0\r\n\r\n"));
+        Assert.Equal(expected is null ? null : new AlertFailure(expected, TimeSpan.FromSeconds(30)), await sending);
         Assert.Equal("msg_1", headers["webhook-id"]);
         var signature = WebhookSender.Sign(Key, "msg_1", headers["webhook-timestamp"], body);
         Assert.Equal(signature, headers["webhook-signature"]);
@@ -50,7 +50,7 @@ public class WebhookTests
         using var closed = new Socket(SocketType.Stream, ProtocolType.Tcp);
         closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         using var sender = CreateSender(new IPEndPoint(IPAddress.Loopback, ((IPEndPoint)closed.LocalEndPoint!).Port));
-        Assert.Equal("the request failed (ConnectionError)", await sender.SendAsync("team", "msg_1", []));
+        Assert.Equal(new("the request failed (ConnectionError)"), await sender.SendAsync("team", "msg_1", []));
     }
 
     [Fact]

@@ -143,6 +143,34 @@ public class BadNewsTests
             (await _monitor.ReadHistoryAsync()).Select(entry => entry.Alerts[0].State));
     }
 
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(120, 121)]
+    [InlineData(86_400, 300)]
+    public async Task A_webhook_gets_the_pause_that_it_asks_for_up_to_five_minutes(int retryAfter, int seconds)
+    {
+        _monitor.RetryAfter = TimeSpan.FromSeconds(retryAfter);
+        _monitor.IsWebhookDown = true;
+        await _monitor.PushAndRunAsync(StatusReason.Inconclusive);
+        _monitor.IsWebhookDown = false;
+        _monitor.Now += TimeSpan.FromSeconds(seconds / 3.0);
+
+        await _monitor.PushAndRunAsync(StatusReason.Breach);
+
+        Assert.Equal(retryAfter == 0 ? 2 : 0, _monitor.Alerts.Length);
+        await _monitor.RunAfterAsync(TimeSpan.FromSeconds(seconds * 0.7));
+        Assert.Equal(2, _monitor.Alerts.Length);
+    }
+
+    [Fact]
+    public void Alerts_that_failed_together_are_repeated_at_different_times()
+    {
+        var delays = Enumerable.Range(0, 20).Select(key => Backoff.AddJitter(TimeSpan.FromSeconds(8), $"msg_{key}"));
+
+        Assert.All(delays, delay => Assert.InRange(delay.TotalSeconds, 4, 8));
+        Assert.True(delays.Distinct().Count() > 15);
+    }
+
     [Fact]
     public async Task A_worse_failure_leads_with_both_values()
     {

@@ -355,14 +355,14 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await AssertFailureAndSweepAsync();
     }
 
-    Task<string?> IAlertSender.SendAsync(string webhook, string id, byte[] body)
+    Task<AlertFailure?> IAlertSender.SendAsync(string webhook, string id, byte[] body)
     {
         if (_keys.TryAdd(id, true))
         {
             _alerts.Writer.TryWrite(JsonSerializer.Deserialize<AlertMessage>(body, ApiDocuments.Options)!);
         }
 
-        return Task.FromResult<string?>(null);
+        return Task.FromResult<AlertFailure?>(null);
     }
 
     Task IAsyncLifetime.InitializeAsync() => Task.CompletedTask;

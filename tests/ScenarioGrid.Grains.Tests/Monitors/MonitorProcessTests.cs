@@ -254,7 +254,9 @@ public class MonitorProcessTests
             monitor.Now += delay;
         }
 
-        Assert.Equal([1, 2, 4, 8, 16, 32, 64, 128, 256, 300, 300], delays);
+        // The jitter shortens all delays of one alert by the same factor.
+        Assert.InRange(delays[0], 0.5, 1);
+        Assert.Equal([1, 2, 4, 8, 16, 32, 64, 128, 256, 300, 300], delays.Select(d => Math.Round(d / delays[0], 2)));
     }
 
     [Fact]

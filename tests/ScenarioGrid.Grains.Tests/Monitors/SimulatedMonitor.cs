@@ -76,6 +76,9 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public bool IsWebhookDown { get; set; }
 
+    /// <summary>The wait that the webhook asks for when it refuses an alert.</summary>
+    public TimeSpan RetryAfter { get; set; }
+
     /// <summary>Returns true for the alerts that the webhook refuses.</summary>
     public Func<AlertMessage, bool> Refuses { get; set; } = _ => false;
 
@@ -230,12 +233,12 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public Task UnregisterAsync(MonitorRecord monitor) => CallAsync(() => IsRegistered = false);
 
-    public Task<string?> SendAsync(string webhook, string id, byte[] body) => CallAsync(() =>
+    public Task<AlertFailure?> SendAsync(string webhook, string id, byte[] body) => CallAsync(() =>
     {
         var message = JsonSerializer.Deserialize<AlertMessage>(body, ApiDocuments.Options)!;
         if (IsWebhookDown || Refuses(message))
         {
-            return "the webhook responded with HTTP 503";
+            return new AlertFailure("the webhook responded with HTTP 503", RetryAfter);
         }
 
         Received.Add((id, message));

@@ -73,6 +73,42 @@ public sealed class GovernorImportTests : IDisposable
         Assert.Equal(("438min", Origin.Assumed), Get(result, "votingDelay"));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_governor_on_Arbitrum_is_asked_about_the_block_that_contracts_see(bool hasClock)
+    {
+        const int ParentBlock = 77;
+        _node.Define(ChainReader.Multicall, "getBlockNumber()", ParentBlock)
+            .Define(Governor, "clock()", _ => hasClock ? Words(ParentBlock) : null);
+        _node.Define(Governor, "quorum(uint256)", block => block[0] < ParentBlock ? Words(7 * Unit) : null);
+
+        var result = await _node.ImportOverHttpAsync(new GovernorImporter(Governor) { BlockSeconds = 12 });
+
+        Assert.Equal(("7 token", Origin.Read), Get(result, "quorum"));
+        Assert.Contains("--block-time", await _node.FailAsync(_importer, ImportFailure.InvalidInput));
+    }
+
+    [Fact]
+    public async Task A_quorum_of_zero_is_unknown_until_the_user_gives_it()
+    {
+        _node.Define(Governor, "quorum(uint256)", 0).Define(Governor, "quorumVotes()", _ => null);
+
+        var error = await Assert.ThrowsAsync<ImportException>(() => _node.ImportOverHttpAsync(_importer));
+        var result = await _node.ImportOverHttpAsync(new GovernorImporter(Governor) { Quorum = 300_000 });
+
+        Assert.Contains("--quorum", error.Message, StringComparison.Ordinal);
+        Assert.Equal(("300000 token", Origin.Assumed), Get(result, "quorum"));
+    }
+
+    [Fact]
+    public async Task A_quorum_below_one_token_becomes_the_minimum_of_the_model()
+    {
+        var result = await _node.Define(Governor, "quorumVotes()", Unit / 2).ImportAsync(_importer);
+
+        Assert.Equal(("1 token", Origin.Assumed), Get(result, "quorum"));
+    }
+
     [Fact]
     public async Task A_voting_delay_of_zero_does_not_let_flash_loans_vote()
     {
@@ -101,12 +137,12 @@ public sealed class GovernorImportTests : IDisposable
     [Fact]
     public async Task A_governor_without_a_timelock_and_with_votes_without_decimals_has_a_valid_campaign()
     {
-        _node.Define(Governor, "timelock()", _ => null).Define(Governor, "quorumVotes()", 0)
+        _node.Define(Governor, "timelock()", _ => null).Define(Governor, "quorumVotes()", 20)
             .Define(VotingToken, "decimals()", _ => null).Define(VotingToken, "totalSupply()", 500);
         var result = await _node.ImportAsync(new GovernorImporter(Governor));
 
         Assert.Equal(("0s", Origin.Read), Get(result, "timelock"));
-        Assert.Equal(("1 token", Origin.Assumed), Get(result, "quorum"));
+        Assert.Equal(("20 token", Origin.Read), Get(result, "quorum"));
         result.LoadCampaign();
     }
 

@@ -48,6 +48,19 @@ public sealed class SafeImportTests : IDisposable
     }
 
     [Fact]
+    public async Task The_module_guard_of_Safe_1_5_is_reported()
+    {
+        // MODULE_GUARD_STORAGE_SLOT in ModuleManager.sol.
+        var slot = Hex.ParseNumber("0xb104e0b93118902c651344349b610029d694cfdec91c589c91ebafbcd0289947", 64)!.Value;
+        Define(5, 3).Storage[(Safe, slot)] = At(9);
+
+        var result = await _node.ImportOverHttpAsync(_importer);
+
+        Assert.Equal($"{At(9)}", result.GetFact("moduleGuard").Value);
+        Assert.Contains($"{At(9)}", Assert.Single(result.Warnings), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Modules_that_cannot_be_listed_completely_fail_the_import()
     {
         await Define(5, 3).Define(Safe, ModulePage, _ => null).FailAsync(_importer, ImportFailure.InvalidData);

@@ -50,6 +50,9 @@ internal sealed class FakeAave
 
     public Address[] Borrowers { get; }
 
+    /// <summary>Further bits in the configuration of each collateral.</summary>
+    public BigInteger FurtherTerms { get; set; }
+
     public static Address GetToken(int id) => FakeNode.At(1000 + id);
 
     public static Address GetDebtToken(int id) => FakeNode.At(3000 + id);
@@ -79,11 +82,11 @@ internal sealed class FakeAave
         return FakeNode.Words(2 * CollateralPrice * PriceUnit, GetDebt(borrower) * PriceUnit, 0, 8000, 7500, health);
     }
 
-    private static byte[] GetReserveData(int id)
+    private byte[] GetReserveData(int id)
     {
         const long Active = 1L << 56;
         const long Borrowable = 1L << 58;
-        var terms = Active | (id == 0 ? Borrowable : 7500 | (8000L << 16) | (10_500L << 32));
+        var terms = Active | (id == 0 ? Borrowable : 7500 | (8000L << 16) | (10_500L << 32) | FurtherTerms);
         return FakeNode.Words(
             terms, Ray, 0, Ray, 0, 0, 0, id, FakeNode.At(2000 + id), 0, GetDebtToken(id), Oracle, 0, 0, 0);
     }

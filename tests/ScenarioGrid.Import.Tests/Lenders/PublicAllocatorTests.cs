@@ -94,6 +94,46 @@ public sealed class PublicAllocatorTests
         Assert.Single(result.Warnings, warning => warning.Contains("reallocatable"));
     }
 
+    [Theory]
+    [InlineData(0, null, 0, null, 10_000.0)]
+    [InlineData(300, "state at block #200 is pruned", 300, null, null)]
+    [InlineData(300, null, 300, null, null)]
+    [InlineData(900, "missing trie node", 50, "pruned history unavailable", null)]
+    [InlineData(0, null, 300, "pruned history unavailable", null)]
+    public async Task Only_a_node_with_the_whole_history_fills_the_cell(
+        int oldestState, string? stateError, int oldestLogs, string? logsError, double? expected)
+    {
+        AddVault(maxIn: 5000, supplyCap: 100_000);
+        AddVault(maxIn: 5000, supplyCap: 100_000, block: 950);
+        _node.OldestState = oldestState;
+        _node.StateError = stateError;
+        _node.OldestLogs = oldestLogs;
+        _node.LogsError = logsError;
+
+        var result = await _node.ImportOverHttpAsync(CreateImporter(Allocator, new() { FromBlock = 400 }));
+
+        Assert.Equal(expected, ImportedBook.Read(result).Assets[1].Reallocatable);
+        Assert.Equal(expected is null, result.Warnings.Any(warning => warning.Contains("reallocatable")));
+    }
+
+    [Fact]
+    public async Task A_pruned_node_leaves_nothing_in_the_cache_that_hides_a_vault_later()
+    {
+        using var cache = new TempFolder();
+        _node.ChainId = 1;
+        AddVault(maxIn: 5000, supplyCap: 100_000);
+        var importer = CreateImporter(Allocator, new() { FromBlock = 400 });
+        _node.OldestState = 300;
+        _node.OldestLogs = 300;
+        await _node.ImportOverHttpAsync(importer, cache: cache.Path);
+        _node.OldestState = 0;
+        _node.OldestLogs = 0;
+
+        var result = await _node.ImportOverHttpAsync(importer, cache: cache.Path);
+
+        Assert.Equal(5000, ImportedBook.Read(result).Assets[1].Reallocatable);
+    }
+
     [Fact]
     public async Task A_vault_and_the_allocator_of_another_Morpho_contract_are_invalid_input()
     {
@@ -129,24 +169,23 @@ public sealed class PublicAllocatorTests
         _node.AddLog(500, MorphoImporter.GetBorrowEvent(Morpho, MarketId), Borrower);
     }
 
-    private Address AddVault(long maxIn, long supplyCap, long deposit = 0)
+    private Address AddVault(long maxIn, long supplyCap, long deposit = 0, long block = 200)
     {
         var vault = FakeNode.At(100 + _maxInflows.Count);
         _maxInflows[vault] = maxIn * Unit;
         _supplyShares[vault] = deposit * Unit * SharesPerUnit;
         _node.Define(vault, "isAllocator(address)", words => FakeNode.Words(new Address(words[0]) == Allocator ? 1 : 0))
             .Define(vault, "config(bytes32)", supplyCap * Unit, 1, 0);
-        _node.AddLog(200, PublicAllocator.GetFlowCapsEvent(Allocator), vault);
+        _node.AddLog(block, PublicAllocator.GetFlowCapsEvent(Allocator), vault);
         return vault;
     }
 
     private async Task<double?> ReadInflowAsync(Address? allocator, LenderOptions? options = null) =>
         ImportedBook.Read(await ImportAsync(allocator, options)).Assets[1].Reallocatable;
 
-    private Task<ImportResult> ImportAsync(Address? allocator, LenderOptions? options = null)
-    {
-        var id = Hex.FormatNumber(MarketId, Hex.WordDigits);
-        var importer = new MorphoImporter(Morpho, id, options ?? new()) { Allocator = allocator };
-        return importer.RunAsync(FakeNode.CreateOptions(_node));
-    }
+    private Task<ImportResult> ImportAsync(Address? allocator, LenderOptions? options = null) =>
+        CreateImporter(allocator, options ?? new()).RunAsync(FakeNode.CreateOptions(_node));
+
+    private static MorphoImporter CreateImporter(Address? allocator, LenderOptions options) =>
+        new(Morpho, Hex.FormatNumber(MarketId, Hex.WordDigits), options) { Allocator = allocator };
 }

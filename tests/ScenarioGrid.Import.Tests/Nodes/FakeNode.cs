@@ -31,6 +31,15 @@ internal sealed class FakeNode : HttpMessageHandler
     /// <summary>The first block whose state the node keeps.</summary>
     public long OldestState { get; set; }
 
+    /// <summary>The error for older state, or null to answer that no address had code.</summary>
+    public string? StateError { get; set; } = "missing trie node";
+
+    /// <summary>The first block whose logs the node keeps.</summary>
+    public long OldestLogs { get; set; }
+
+    /// <summary>The error for older logs, or null to omit them.</summary>
+    public string? LogsError { get; set; }
+
     /// <summary>The block in which all contracts were deployed.</summary>
     public long DeploymentBlock { get; set; }
 
@@ -118,13 +127,13 @@ internal sealed class FakeNode : HttpMessageHandler
         _ => throw new InvalidOperationException($"the method {method} does not exist"),
     };
 
-    private long GetStateBlock(JsonNode? block) => ToNumber(block) >= OldestState
+    private long GetStateBlock(JsonNode? block) => ToNumber(block) >= OldestState || StateError is null
         ? (long)ToNumber(block)
-        : throw new InvalidOperationException("missing trie node");
+        : throw new InvalidOperationException(StateError);
 
-    private bool HasCode(Address address, long block) => address == ChainReader.Multicall
+    private bool HasCode(Address address, long block) => block >= OldestState && (address == ChainReader.Multicall
         ? HasMulticall
-        : block >= DeploymentBlock && _functions.Keys.Any(key => key.Item1 == address);
+        : block >= DeploymentBlock && _functions.Keys.Any(key => key.Item1 == address));
 
     private JsonObject? GetBlock(JsonNode? tag)
     {
@@ -143,6 +152,12 @@ internal sealed class FakeNode : HttpMessageHandler
         var contract = ToAddress(filter["address"]![0]);
         var first = ToNumber(filter["fromBlock"]);
         var last = ToNumber(filter["toBlock"]);
+        if (first < OldestLogs && LogsError is not null)
+        {
+            throw new InvalidOperationException(LogsError);
+        }
+
+        first = BigInteger.Max(first, OldestLogs);
         var logs = _logs.Where(log => log.Block >= first && log.Block <= last && log.Contract == contract)
             .Where(log => log.Topics.Take(topics.Length).SequenceEqual(topics));
         return [.. logs.Select(log => new JsonObject { ["topics"] = new JsonArray([.. log.Topics]) })];
@@ -153,7 +168,7 @@ internal sealed class FakeNode : HttpMessageHandler
         GetStateBlock(arguments[1]);
         var target = ToAddress(arguments[0]!["to"]);
         var data = Hex.ParseBytes((string)(arguments[0]!["data"] ?? arguments[0]!["input"])!)!;
-        var result = target == ChainReader.Multicall ? Aggregate(data[4..]) : Call(target, data);
+        var result = target == ChainReader.Multicall && data.Length > 4 ? Aggregate(data[4..]) : Call(target, data);
         return Hex.FormatBytes(result ?? throw new InvalidOperationException("execution reverted"));
     }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.27;
 
-/// @notice Executes several calls in one. `aggregate3` has the selector and the behaviour of Multicall3's.
+/// @notice Executes several calls in one. Its functions have the selectors and the behaviour of Multicall3's.
 contract Multicall {
     struct Call {
         address target;
@@ -12,6 +12,10 @@ contract Multicall {
     struct Result {
         bool success;
         bytes returnData;
+    }
+
+    function getBlockNumber() external view returns (uint256) {
+        return block.number;
     }
 
     function aggregate3(Call[] calldata calls) external payable returns (Result[] memory results) {

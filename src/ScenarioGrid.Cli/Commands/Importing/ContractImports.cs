@@ -31,6 +31,8 @@ internal static class ContractImports
             "Dollar value that a proposal can take [default: that of the voting tokens in the timelock]");
         var blockTime = new AmountOption(
             "--block-time", "seconds", "Length of the blocks that the governor counts [default: measured]", 0.01, 3600);
+        var quorum = new AmountOption(
+            "--quorum", "tokens", "Votes that a proposal needs, in whole tokens [default: read]", 1, 1e15);
         var token = new Option<string>("--token")
         {
             Description = "Voting token, if the governor does not name it",
@@ -42,11 +44,13 @@ internal static class ContractImports
             TokenPrice = price.Read(parsed),
             Value = value.Read(parsed),
             BlockSeconds = blockTime.Read(parsed),
+            Quorum = quorum.Read(parsed),
         };
 
         return ImportSubcommand.Create(GovernorImporter.Kind,
             "Import an OpenZeppelin Governor, a GovernorAlpha or a GovernorBravo, with its timelock.",
-            "Address of the governor", CreateImporter, price.Option, value.Option, blockTime.Option, token);
+            "Address of the governor", CreateImporter, price.Option, value.Option, blockTime.Option, token,
+            quorum.Option);
     }
 
     public static Command CreateChainlink()

@@ -60,6 +60,10 @@ public sealed class ParquetFile : IDisposable
     public async Task<T[]> ReadAsync<T>(int column, int group = 0)
         where T : struct => (await ReadWithNullsAsync<T>(column, group)).Values;
 
+    /// <summary>Reads a column of numbers. A null is NaN.</summary>
+    public async Task<double[]> ReadNumbersAsync(int column, int group = 0) =>
+        (await ReadWithNullsAsync(column, group, double.NaN)).Values;
+
     /// <summary>Reads a column of texts. A null is empty.</summary>
     public async Task<string[]> ReadTextsAsync(int column, int group = 0) =>
         Array.ConvertAll(await ReadSequencesAsync<char>(column, group), text => text.ToString());
@@ -83,7 +87,8 @@ public sealed class ParquetFile : IDisposable
     }
 
     /// <summary>Reads a column of a row group, with a function that tells whether a row is null.</summary>
-    internal async Task<(T[] Values, Func<int, bool> IsNull)> ReadWithNullsAsync<T>(int column, int group)
+    internal async Task<(T[] Values, Func<int, bool> IsNull)> ReadWithNullsAsync<T>(
+        int column, int group, T ifNull = default)
         where T : struct
     {
         try
@@ -98,7 +103,7 @@ public sealed class ParquetFile : IDisposable
             var next = levels.AsSpan().Count(definedLevel);
             for (var row = values.Length - 1; row >= next; row--)
             {
-                values[row] = levels[row] == definedLevel ? values[--next] : default;
+                values[row] = levels[row] == definedLevel ? values[--next] : ifNull;
             }
 
             return (values, row => levels[row] != definedLevel);

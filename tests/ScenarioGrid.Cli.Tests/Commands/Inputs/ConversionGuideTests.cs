@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Output;
@@ -163,23 +162,10 @@ public sealed class ConversionGuideTests : IDisposable
     /// <summary>Runs the statement that reads an export, as the page instructs. Returns the result's path.</summary>
     private async Task<string> ConvertAsync(string export)
     {
-        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        var name = OperatingSystem.IsWindows() ? "duckdb.exe" : "duckdb";
-        var program = folders.Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
-        Skip.If(program is null, "This test needs DuckDB on the PATH.");
-
         var conversion = ReadConversions().Single(candidate => candidate.Input == export);
         File.Copy(Repository.Path("tests", "cases", "exports", export), _folder[export]);
         await File.WriteAllTextAsync(_folder["convert.sql"], conversion.Statement);
-        var start = new ProcessStartInfo(program, ["-f", "convert.sql"])
-        {
-            WorkingDirectory = _folder.Path,
-            RedirectStandardError = true,
-        };
-        using var process = Process.Start(start)!;
-        var error = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, error);
+        await DuckDb.RunAsync(_folder.Path, "-f", "convert.sql");
         return _folder[conversion.Output];
     }
 

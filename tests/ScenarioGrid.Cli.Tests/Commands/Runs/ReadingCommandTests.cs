@@ -90,9 +90,9 @@ public class ReadingCommandTests(SmallRun run)
             .Select(name => name.Replace("_ciLow", "_ciLo").Replace("_ciHigh", "_ciHi"));
         Assert.Equal([.. sqlNames, "packed"], reader.Schema.GetDataFields().Select(f => f.Name));
         using var group = reader.OpenRowGroupReader(0);
-        var lags = new double[group.RowCount];
+        var lags = new double?[group.RowCount];
         await group.ReadAsync<double>(reader.Schema.FindDataField("twap_lag_p95"), lags);
-        Assert.Equal(expected.Select(text => double.Parse(text, CultureInfo.InvariantCulture)), lags);
+        Assert.Equal(expected.Select(text => double.Parse(text, CultureInfo.InvariantCulture)), lags.Cast<double>());
     }
 
     [Fact]
