@@ -156,7 +156,6 @@ internal sealed class MultiAssetLoans : LoanMarket
         AssetReserves.Start(i);
         PriceFactors.AttributeInitialLoss(LoanPool.BadDebtRealised[i], i);
         Losses.Start(i);
-        ReserveRuns.Start();
         KeeperBidding.Start(i);
         LiquidatableAtStart[i] = Book.LiquidatableDebt;
         UpdateBasketPrices(i);

@@ -44,9 +44,6 @@ internal sealed class ReserveRuns : Part
     /// <summary>The index of each asset in <see cref="Requests"/>, or -1.</summary>
     private readonly int[] _requestIndices;
 
-    /// <summary>False while nothing can move any deposit, so that the reserves need not be examined.</summary>
-    private bool _hasFlows;
-
     public ReserveRuns(Depositors.Parameters p, MultiAssetLoans loans)
     {
         static double GetInitialRate(ReserveSetup reserve)
@@ -97,19 +94,10 @@ internal sealed class ReserveRuns : Part
     /// <summary>Cumulative loans of other assets to depositors who could not withdraw.</summary>
     [Bounds(0)] public Lane<Usd> ExitLoans { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
-    public void Start()
-    {
-        _hasFlows = _hasOwnFlows || Depositors.DepositRequests.IsDriven;
-        for (var reserve = 0; reserve < Requests.Count; reserve++)
-        {
-            _hasFlows |= Requests[reserve].IsDriven;
-        }
-    }
-
     /// <inheritdoc cref="Depositors.ProcessFlows"/>
     public void ProcessFlows(in Tick tick, Vec inventoryLoss, int i)
     {
-        if (!_hasFlows)
+        if (!HasFlows())
         {
             return;
         }
@@ -141,6 +129,18 @@ internal sealed class ReserveRuns : Part
         }
 
         Publish(i);
+    }
+
+    /// <summary>Returns false if nothing can move any deposit, so that the reserves need not be examined.</summary>
+    private bool HasFlows()
+    {
+        var hasFlows = _hasOwnFlows || Depositors.DepositRequests.IsDriven;
+        for (var reserve = 0; reserve < Requests.Count && !hasFlows; reserve++)
+        {
+            hasFlows = Requests[reserve].IsDriven;
+        }
+
+        return hasFlows;
     }
 
     /// <summary>Returns the net deposit that shocks and rules ask of a reserve, given the lender's change.</summary>

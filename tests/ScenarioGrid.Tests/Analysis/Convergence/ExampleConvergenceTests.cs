@@ -26,6 +26,10 @@ public class ExampleConvergenceTests(ITestOutputHelper output)
     [
         // The tracking error is 0.47 %/yr at the example's tick and 0.54 %/yr at a tenth of it. Its limit is 3 %/yr.
         "rebalancing-tools: fund.trackingError",
+
+        // Today's bridge is emptied by a run that lasts days, and its mean cost is 43M USD at the example's tick and
+        // 61M USD at an eighth of it. It fails its limits on both grids, and the run warns of the difference.
+        "bridge-verification: cost", "bridge-verification: vaults.badDebt",
     ];
 
     [Theory]

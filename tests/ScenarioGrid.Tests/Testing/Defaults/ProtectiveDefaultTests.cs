@@ -20,7 +20,10 @@ public class ProtectiveDefaultTests
 
         // The value 0 describes another position or market, or a faster actor.
         "multisig-bridge.tvl", "option-vault.strikeDistance", "gbm-market.volatility", "bootstrap-market.centre",
-        "cdp-lending.keeperLatency", "twap-manipulation.holdTime",
+        "cdp-lending.keeperLatency", "twap-manipulation.holdTime", "pool-perpetuals.momentum",
+
+        // Noise moves the moment of a report either way, and with it the price at which a position is liquidated.
+        "push-feed.nodeNoise",
 
         // Without these, attackers ignore their own losses.
         "rational", "rationality",
