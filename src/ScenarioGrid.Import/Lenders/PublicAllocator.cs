@@ -16,6 +16,9 @@ namespace ScenarioGrid.Import.Lenders;
 /// </remarks>
 internal sealed class PublicAllocator
 {
+    /// <summary>The most blocks whose state a pruned node keeps (assumed). Reth keeps about 10,000.</summary>
+    private const long MaxPrunedHistory = 1_000_000;
+
     /// <summary>The deployments by chain id. Source: addresses.js of @morpho-org/morpho-ts 2.8.0.</summary>
     private static readonly Dictionary<long, string> Deployments = new()
     {
@@ -112,11 +115,13 @@ internal sealed class PublicAllocator
     }
 
     /// <summary>Returns true if the node has the state of a block, and the allocator is not in it.</summary>
-    /// <remarks>Some nodes answer "no code" for state that they lack, so an older contract must have code.</remarks>
+    /// <remarks>Some nodes answer "no code" for state that they lack, so a recent block counts only if an older
+    /// contract has code in it.</remarks>
     private async Task<bool> WasAbsentAsync(long block)
     {
         var node = _chain.Node;
-        var hasState = await node.HasCodeAsync(_morpho, block) || await node.HasCodeAsync(ChainReader.Multicall, block);
+        var hasState = _chain.Block.Number - block > MaxPrunedHistory
+            || await node.HasCodeAsync(_morpho, block) || await node.HasCodeAsync(ChainReader.Multicall, block);
         return hasState && !await node.HasCodeAsync(Address, block, doubtsEmpty: !_chain.Block.IsOnDevelopmentChain);
     }
 

@@ -117,6 +117,16 @@ public sealed class PublicAllocatorTests
     }
 
     [Fact]
+    public async Task An_old_allocator_needs_no_older_contract_to_show_that_the_node_has_its_history()
+    {
+        _node.HasMulticall = false;
+        _node.LatestBlock = 5_000_000;
+        AddVault(maxIn: 5000, supplyCap: 100_000);
+
+        Assert.Equal(5000, await ReadInflowAsync(Allocator));
+    }
+
+    [Fact]
     public async Task A_pruned_node_leaves_nothing_in_the_cache_that_hides_a_vault_later()
     {
         using var cache = new TempFolder();
