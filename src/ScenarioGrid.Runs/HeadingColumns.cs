@@ -1,5 +1,5 @@
-using System.Text;
 using System.Text.Json;
+using nietras.SeparatedValues;
 using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -27,9 +27,7 @@ internal static class HeadingColumns
 
         var table = await record.ReadAsync(RunLayout.Cells);
         var separator = table is null ? '_' : '.';
-        var headings = table is null
-            ? names
-            : new StreamReader(new MemoryStream(table), Encoding.UTF8).ReadLine()!.Split(',');
+        var headings = table is null ? names : ReadHeadings(table);
         var pathsAt = Array.LastIndexOf(headings, "paths");
         var values = headings.Skip(pathsAt + 2).Select(SplitUnit).ToList();
         var means = values.FindAll(value => value.Name.EndsWith(separator + Mean, StringComparison.Ordinal));
@@ -55,6 +53,12 @@ internal static class HeadingColumns
         };
         var columns = new RunColumns(record.Manifest.Seed, record.Manifest.Paths, measures, statistics, sweep);
         return report is null ? columns : AddCriteria(columns, report.Json);
+    }
+
+    private static string[] ReadHeadings(byte[] table)
+    {
+        using var reader = new SepReaderOptions(Sep.New(',')) { HasHeader = false, Unescape = true }.From(table);
+        return reader.MoveNext() ? reader.Current[..].ToStringsArray() : [];
     }
 
     /// <summary>Returns the names of the columns, and the settings of each cell. Those without a part are NaN.

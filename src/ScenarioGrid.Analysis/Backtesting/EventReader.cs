@@ -347,7 +347,7 @@ public sealed class EventReader
         var text = file.Text(Time);
         if (TimeFormats.Select(format => format.Parse(text)).FirstOrDefault(time => time is not null) is not { } time)
         {
-            file.Invalid(Time, "NOT_A_TIME", "write a time in UTC, such as 2021-05-19T13:05:00Z, or Unix seconds");
+            file.InvalidTime(Time, "NOT_A_TIME", "write a time in UTC, such as 2021-05-19T13:05:00Z, or Unix seconds");
         }
         else if (time.Seconds < opening.Start || time.Seconds > opening.End)
         {

@@ -126,7 +126,7 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
     {
         if (ParseTime(file.Text(Time)) is not { } time)
         {
-            return file.Invalid(Time, "TIME_FORMAT", TimeAdvice);
+            return file.InvalidTime(Time, "TIME_FORMAT", TimeAdvice);
         }
 
         return earlier.Count == 0 || time >= earlier[^1].Time

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Diagnostics;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
@@ -12,7 +13,7 @@ namespace ScenarioGrid.Engine.Yaml;
 /// The parser's events are read one at a time, and no type named in the file is ever instantiated.
 /// Reading must stop at the first event beyond the depth limit, because YamlDotNet is very slow on deep nesting.
 /// </remarks>
-public sealed class SpecReader
+public sealed partial class SpecReader
 {
     /// <summary>Maximum number of nodes in a file, including lists and maps.</summary>
     public const int MaxNodes = 320_000;
@@ -76,12 +77,24 @@ public sealed class SpecReader
             if (isInQuotes == true || !ReportIndentationTabs())
             {
                 var (line, column) = GetLocation(error?.Start ?? _parser.Current?.End ?? Mark.Empty);
-                _problems.Add(_file, line, column, "YAML", ToDiagnosticStyle(error?.Message ?? "unreadable text"));
+                var message = HasUnquotedColon(line, error)
+                    ? "the value contains a colon, which YAML takes for the end of a key; put the value in quotes"
+                    : ToDiagnosticStyle(error?.Message ?? "unreadable text");
+                _problems.Add(_file, line, column, "YAML", message);
             }
 
             return null;
         }
     }
+
+    /// <summary>Returns true if the parser met an unexpected map in a line such as "description: Aave: a crash".
+    /// </summary>
+    private bool HasUnquotedColon(int line, YamlException? error) =>
+        error?.Message.Contains("mapping", StringComparison.OrdinalIgnoreCase) == true
+        && PlainValueWithColon().IsMatch(_text.Split('\n').ElementAtOrDefault(line - 1) ?? "");
+
+    [GeneratedRegex("""^[ -]*[^\s:'"{\[#]+: +[^\s'"{\[#][^#]*:( |$)""", RegexOptions.NonBacktracking)]
+    private static partial Regex PlainValueWithColon();
 
     /// <summary>Reports the lines that are indented with a tab, provided that the parser has reached one.</summary>
     /// <remarks>The parser accepts some of these lines, and its errors for the others may not mention tabs.</remarks>

@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using System.Text.Unicode;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
@@ -31,19 +30,21 @@ public static partial class SpecText
         }
 
         bytes = bytes.StartsWith(Encoding.UTF8.Preamble) ? bytes[Encoding.UTF8.Preamble.Length..] : bytes;
-        var wellFormed = WellFormedLength(bytes);
-        var text = NormaliseLineEndings(Encoding.UTF8.GetString(bytes[..wellFormed]));
-        AddSource(file, text, problems);
-        if (wellFormed < bytes.Length)
+        string text;
+        try
         {
-            var (line, column) = GetLocation(text, text.Length);
-            var message = bytes is [0xff, 0xfe, _, ..] or [0xfe, 0xff, _, ..]
-                ? "the file is UTF-16, which '>' writes in Windows PowerShell; save it as UTF-8"
-                : $"byte 0x{bytes[wellFormed]:X2} is not UTF-8";
-            problems.Add(file, line, column, "ENCODING", message);
+            text = NormaliseLineEndings(StrictText.Utf8.GetString(bytes));
+        }
+        catch (DecoderFallbackException e)
+        {
+            var valid = NormaliseLineEndings(Encoding.UTF8.GetString(bytes[..e.Index]));
+            var (line, column) = GetLocation(valid, valid.Length);
+            AddSource(file, valid, problems);
+            problems.Add(file, line, column, "ENCODING", $"the line {StrictText.Problem}");
             return null;
         }
 
+        AddSource(file, text, problems);
         var control = text.AsSpan().IndexOfAny(Controls);
         if (control >= 0)
         {
@@ -85,21 +86,5 @@ public static partial class SpecText
     {
         var before = text.AsSpan(0, index);
         return (before.Count('\n') + 1, index - before.LastIndexOf('\n'));
-    }
-
-    private static int WellFormedLength(ReadOnlySpan<byte> bytes)
-    {
-        if (Utf8.IsValid(bytes))
-        {
-            return bytes.Length;
-        }
-
-        var length = 0;
-        while (Rune.DecodeFromUtf8(bytes[length..], out _, out var used) == OperationStatus.Done)
-        {
-            length += used;
-        }
-
-        return length;
     }
 }

@@ -1,4 +1,4 @@
-using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.MarketData;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Rpc;
 
@@ -11,8 +11,6 @@ public static class BorrowerFile
     private const long MaxBytes = 512L << 20;
     private const int MaxListedLines = 10;
 
-    private static readonly char[] Delimiters = [',', ';', '\t', '|'];
-
     /// <summary>Reads the addresses. A header, empty lines and lines that start with '#' are skipped.</summary>
     /// <exception cref="ImportException">The file is missing, empty or too large, or a line has no address.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -23,12 +21,21 @@ public static class BorrowerFile
             throw Invalid($"--borrowers: {path} must be a file of 1 to {MaxBytes} bytes");
         }
 
+        try
+        {
+            return ReadAddresses(path);
+        }
+        catch (PriceFileException e)
+        {
+            throw Invalid(e.Message);
+        }
+    }
+
+    private static HashSet<Address> ReadAddresses(string path)
+    {
         var accounts = new HashSet<Address>();
         var invalidLines = new List<int>();
-        var cells = BoundedFile.ReadLines(path)
-            .Select(line => line.Trim().Split(Delimiters, 2)[0].Trim().Trim('"')).Index()
-            .Where(cell => cell.Item is not ("" or ['#', ..]));
-        foreach (var (position, (index, text)) in cells.Index())
+        foreach (var (position, (line, text)) in ListFile.Read(path).Index())
         {
             if (Address.TryParse(text, out var account))
             {
@@ -36,7 +43,7 @@ public static class BorrowerFile
             }
             else if ((position > 0 || text.Any(char.IsAsciiDigit)) && invalidLines.Count < MaxListedLines)
             {
-                invalidLines.Add(index + 1);
+                invalidLines.Add(line);
             }
         }
 

@@ -84,7 +84,7 @@ internal sealed class RowSelection
     /// <summary>Returns an ISO 8601 or Unix time in the current row, or null after reporting an error.</summary>
     public double? ReadTime(FileColumn column) =>
         (_iso.Parse(_file.Text(column)) ?? _unix.Parse(_file.Text(column)))?.Seconds
-        ?? _file.Invalid(column, "TIME_FORMAT", "write a time such as 2026-05-21T10:04:10Z");
+        ?? _file.InvalidTime(column, "TIME_FORMAT", "write a time such as 2026-05-21T10:04:10Z");
 
     /// <summary>Reports an empty or ambiguous selection after the last row. Returns true without errors.</summary>
     public bool Validate()

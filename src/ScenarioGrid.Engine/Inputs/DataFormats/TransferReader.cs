@@ -44,7 +44,7 @@ public static class TransferReader
             var time = (unix.Parse(text) ?? iso.Parse(text))?.Seconds;
             if (time is not >= MinTime)
             {
-                file.Invalid(Time, "INVALID_TIME", "write it like 2024-03-01T14:30:00Z or as Unix time, after 2008");
+                file.InvalidTime(Time, "INVALID_TIME", "write it like 2024-03-01T14:30Z or as Unix time, after 2008");
             }
 
             var amount = file.NonNegative(Amount);

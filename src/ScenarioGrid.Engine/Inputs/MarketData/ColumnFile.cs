@@ -219,6 +219,10 @@ public sealed class ColumnFile : IDisposable
         return null;
     }
 
+    /// <summary>Reports a cell that is no time, like <see cref="Invalid"/>, and names rounding as its cause.</summary>
+    public double? InvalidTime(FileColumn column, string code, string advice) =>
+        Invalid(column, code, TimeFormat.Explain(Text(column), advice));
+
     public void Dispose()
     {
         _rows?.Dispose();
@@ -246,7 +250,7 @@ public sealed class ColumnFile : IDisposable
         }
 
         _row = _rows.Current;
-        _header = new FileHeader(Name, _row, names, _problems);
+        _header = new FileHeader(Name, _row, names, _problems) { FindTitle = () => FindTitle(resolved) };
         _headers = _header.Headers;
         _indices = _header.Match(columns) ?? [];
 
@@ -262,6 +266,19 @@ public sealed class ColumnFile : IDisposable
         }
 
         return !HasErrors;
+    }
+
+    private string? FindTitle(string path)
+    {
+        try
+        {
+            using var stream = PriceFile.Open(path, Name);
+            return TitleRow.Describe([.. PriceFile.CreateRowSource(Name, stream).ReadRows().Take(TitleRow.HeadRows)]);
+        }
+        catch (Exception e) when (IsFileError(e))
+        {
+            return null;
+        }
     }
 
     /// <summary>Reads the file again. Only a number with a comma or an ambiguous point requires this.</summary>

@@ -1,78 +1,71 @@
 using System.Text;
+using System.Text.RegularExpressions;
+using nietras.SeparatedValues;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>The rows of a text file whose cells are separated by semicolons, tabs, commas or vertical bars.</summary>
-/// <remarks>The encoding is UTF-8 unless a byte order mark states otherwise. Blank lines and rows of empty cells are
-/// skipped, as are comments, URLs and titles before the first row. A quoted cell may contain the delimiter but no line
-/// break.</remarks>
+/// <remarks>Cells are quoted as in RFC 4180. The encoding is UTF-8 unless a byte order mark states otherwise. Rows of
+/// empty cells are skipped. So are the lines before the table that have no delimiter, or start with a URL.</remarks>
 /// <param name="file">The file's name for messages.</param>
 /// <param name="stream">The content, which must be seekable.</param>
-internal sealed class CsvRows(string file, Stream stream) : IRowSource
+internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
 {
-    /// <summary>The maximum length of a line in characters.</summary>
-    public const int MaxLineLength = 16_384;
+    /// <summary>The maximum length of a row in characters.</summary>
+    public const int MaxRowLength = 16_384;
+
+    private const string QuoteAdvice = "put the whole cell in quotation marks, and write each mark inside it twice";
 
     /// <summary>The comma comes after the others, because it can also be a decimal mark.</summary>
     private static readonly char[] Delimiters = [';', '\t', '|', ','];
 
-    private char? _delimiter;
+    private TableStart? _start;
+
+    /// <summary>Whether the file may have a single column. No line is then taken for a title.</summary>
+    public bool IsList { get; init; }
 
     public string RowName => "line";
 
-    public bool PrefersDecimalPoint => _delimiter == ',';
+    public bool PrefersDecimalPoint => _start?.Delimiter == ',';
 
     public IEnumerable<SourceRow> ReadRows()
     {
-        RejectOtherFormats();
-        stream.Position = 0;
-        using var reader = new StreamReader(stream, Encoding.UTF8, true, bufferSize: 1 << 16, leaveOpen: true);
-        var buffer = new char[MaxLineLength];
-        var hasBegun = false;
-        for (var number = 1; ReadLine(reader, buffer, number) is { } line; number++)
+        _start ??= FindStart();
+        if (_start is null && !IsList)
         {
-            WorkBudget.Check();
-            if (string.IsNullOrWhiteSpace(line) || (!hasBegun && !TryBegin(line)))
-            {
-                continue;
-            }
+            yield break;
+        }
 
-            var cells = Split(line, _delimiter!.Value);
-            if (IsCleared(line, cells))
+        var options = CreateOptions(_start?.Delimiter ?? ',') with { Unescape = true, Trim = SepTrim.Outer };
+        foreach (var (reader, line) in Scan(stream, options))
+        {
+            if ((IsList || line >= _start!.Line) && ReadCells(reader.Current) is { } cells)
             {
-                continue;
+                yield return new SourceRow(line, cells.Length, column => cells[column]);
             }
-
-            // The decoder replaces every invalid byte with this character, so different names could become equal.
-            if (line.Contains('\ufffd', StringComparison.Ordinal))
-            {
-                throw CreateError(number, "is not valid UTF-8, or has a damaged character (U+FFFD); save the file as "
-                    + "\"CSV UTF-8\", and correct any such character");
-            }
-
-            hasBegun = true;
-            yield return new SourceRow(number, cells.Count, column => Trim(line.AsSpan(cells[column])).ToString());
         }
     }
 
-    /// <summary>Reads the line of an error again. The column of the error is the number of a cell.</summary>
+    /// <summary>Reads the row of an error again. The column of the error is the number of a cell.</summary>
     /// <remarks>The stream is closed by the time that errors are printed, so this method opens the file.</remarks>
     public SourceExcerpt? FindExcerpt(string path, Diagnostic error)
     {
         try
         {
-            using var reader = new StreamReader(PriceFile.Open(path, file));
-            var buffer = new char[MaxLineLength];
-            var line = "";
-            for (var number = 1; number <= error.Line && line is not null; number++)
+            using var content = PriceFile.Open(path, file);
+            foreach (var (reader, line) in Scan(content, CreateOptions(_start!.Delimiter)))
             {
-                line = ReadLine(reader, buffer, number);
+                var row = reader.Current;
+                if (line == error.Line)
+                {
+                    var before = error.Column <= row.ColCount ? error.Column - 1 : 0;
+                    var offset = before > 0 ? row[..before].Join(",").Length + 1 : 0;
+                    return new SourceExcerpt(row.ToString(), offset);
+                }
             }
 
-            return line is not null && _delimiter is { } delimiter
-                ? new SourceExcerpt(line, Split(line, delimiter).ElementAtOrDefault(error.Column - 1).Start.Value)
-                : null;
+            return null;
         }
         catch (Exception e) when (e is PriceFileException or IOException or UnauthorizedAccessException)
         {
@@ -80,109 +73,119 @@ internal sealed class CsvRows(string file, Stream stream) : IRowSource
         }
     }
 
-    /// <summary>Names the formats that are often saved under the name of a CSV file.</summary>
-    private void RejectOtherFormats()
+    private static SepReaderOptions CreateOptions(char delimiter) =>
+        new(Sep.New(delimiter)) { HasHeader = false, DisableColCountCheck = true };
+
+    /// <summary>Returns the cells, or null if all are empty, as a spreadsheet writes a row that was cleared.</summary>
+    private static string[]? ReadCells(SepReader.Row row)
     {
-        stream.Position = 0;
-        using var reader = new StreamReader(stream, leaveOpen: true);
-        var head = new char[64];
-        var start = string.Concat(head.Take(reader.ReadBlock(head)).Where(character => !char.IsWhiteSpace(character)));
-        var problem = start switch
+        var cells = new string[row.ColCount];
+        for (var column = 0; column < cells.Length; column++)
         {
-            ['{', '"' or '}', ..] or ['[', '{' or '[' or '"' or ']', ..] =>
-                ConversionGuide.AppendTo("it is JSON, and only CSV and Parquet are read"),
-            ['P', 'K', '\u0003', ..] => "it is a zip archive or a workbook; extract it, or save it as CSV",
-            ['\u001f', '\ufffd', ..] => "it is compressed with gzip; decompress it",
-            ['P', 'A', 'R', '1', '\u0015', ..] => "it is Parquet; give it a name that ends in .parquet",
-            _ when start.Contains('\0', StringComparison.Ordinal) =>
-                "it is not text, or is UTF-16 without a byte order mark; save it as \"CSV UTF-8\"",
-            _ => null,
-        };
-        if (problem is not null)
+            cells[column] = row[column].Span.Trim().ToString();
+        }
+
+        return Array.TrueForAll(cells, cell => cell.Length == 0) ? null : cells;
+    }
+
+    private static bool Separates(char delimiter, string row)
+    {
+        using var reader = CreateOptions(delimiter).FromText(row);
+        return reader.MoveNext() && reader.Current.ColCount > 1;
+    }
+
+    /// <summary>Finds the first row that has a delimiter. Where a row ends does not depend on the delimiter.</summary>
+    private TableStart? FindStart()
+    {
+        foreach (var (reader, line) in Scan(stream, CreateOptions(',')))
         {
-            throw new PriceFileException($"{file}: {problem}");
+            var row = reader.Current.ToString();
+
+            // UTF-16 without a byte order mark can be valid UTF-8.
+            if (row.Contains('\0', StringComparison.Ordinal))
+            {
+                throw CreateError(line, StrictText.Problem);
+            }
+
+            var index = Array.FindIndex(Delimiters, delimiter => row.Contains(delimiter) && Separates(delimiter, row));
+            if (index >= 0 && !Preamble().IsMatch(row) && !(IsList && row.StartsWith('#')))
+            {
+                return new TableStart(line, Delimiters[index]);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the reader once for each row of a stream, positioned at that row, with its line.</summary>
+    /// <remarks>A row starts where the last one ended. Sep 0.18 gives the first row a wrong first line.</remarks>
+    private IEnumerable<(SepReader Reader, int Line)> Scan(Stream content, SepReaderOptions options)
+    {
+        content.Position = 0;
+        using var text = new StreamReader(content, StrictText.Utf8, true, bufferSize: 1 << 16, leaveOpen: true);
+        SepReader? reader = null;
+        var line = 1;
+        bool Advance()
+        {
+            try
+            {
+                reader ??= options.From(text);
+                return reader.MoveNext();
+            }
+            catch (DecoderFallbackException)
+            {
+                throw CreateError(StrictText.FindInvalidLine(content), StrictText.Problem);
+            }
+            catch (NotSupportedException)
+            {
+                // The library has a larger limit of its own.
+                throw CreateLengthError(line);
+            }
+        }
+
+        try
+        {
+            while (Advance())
+            {
+                WorkBudget.Check();
+                Check(reader!.Current, line);
+                yield return (reader, line);
+                line = reader.Current.LineNumberToExcl;
+            }
+        }
+        finally
+        {
+            reader?.Dispose();
         }
     }
 
-    /// <summary>Detects the delimiter. Returns false for a line that precedes the table.</summary>
-    private bool TryBegin(string line)
+    private void Check(SepReader.Row row, int line)
     {
-        var isPreamble = line.StartsWith('#') || line.StartsWith("sep=", StringComparison.Ordinal)
-            || line.Contains("://", StringComparison.Ordinal);
-        var index = isPreamble ? -1 : Array.FindIndex(Delimiters, delimiter => Split(line, delimiter).Count > 1);
-        if (index < 0)
+        if (row.Span.Length > MaxRowLength)
         {
-            return false;
+            throw CreateLengthError(line);
         }
 
-        _delimiter = Delimiters[index];
-        return true;
-    }
-
-    private string? ReadLine(StreamReader reader, char[] buffer, int number)
-    {
-        var length = 0;
-        for (var next = reader.Read(); next >= 0; next = reader.Read())
+        // The library pairs any two marks, so stray ones would join rows without an error.
+        if (row.Span.ContainsAny('\n', '\r') && !WellQuoted().IsMatch(row.Span))
         {
-            if (next == '\r' && reader.Peek() == '\n')
-            {
-                continue;
-            }
-
-            if (next is '\n' or '\r')
-            {
-                return new string(buffer, 0, length);
-            }
-
-            if (length == buffer.Length)
-            {
-                throw CreateError(number, $"has more than {MaxLineLength} characters");
-            }
-
-            buffer[length++] = (char)next;
+            throw CreateError(line, $"has a quotation mark that is not closed; {QuoteAdvice}");
         }
-
-        return length == 0 ? null : new string(buffer, 0, length);
     }
+
+    private PriceFileException CreateLengthError(int line) => CreateError(line, ConversionGuide.AppendTo(
+        $"has more than {MaxRowLength} characters, or a quotation mark that is not closed; if so, {QuoteAdvice}"));
 
     private PriceFileException CreateError(int line, string problem) =>
         new($"{file}: line {line} {problem}") { Line = line };
 
-    /// <summary>Returns whether a row has only delimiters, as a spreadsheet writes a row that was cleared.</summary>
-    private static bool IsCleared(string line, List<Range> cells)
-    {
-        foreach (var cell in cells)
-        {
-            if (!Trim(line.AsSpan(cell)).IsEmpty)
-            {
-                return false;
-            }
-        }
+    /// <summary>Matches Excel's line that names the delimiter, and a vendor's address.</summary>
+    [GeneratedRegex("^\"?(sep=|https?://)")]
+    private static partial Regex Preamble();
 
-        return true;
-    }
+    /// <summary>Matches a row in which quotation marks occur only around whole cells, or doubled inside them.</summary>
+    [GeneratedRegex("""^(?>[^"]+|(?<=(^|[,;|\t]) *)("[^"]*")+(?= *([,;|\t]|\z)))*\z""")]
+    private static partial Regex WellQuoted();
 
-    private static List<Range> Split(string line, char delimiter)
-    {
-        var cells = new List<Range>(16);
-        var start = 0;
-        var isQuoted = false;
-        for (var i = 0; i < line.Length; i++)
-        {
-            if (line[i] == '"')
-            {
-                isQuoted = !isQuoted;
-            }
-            else if (line[i] == delimiter && !isQuoted)
-            {
-                cells.Add(start..i);
-                start = i + 1;
-            }
-        }
-
-        cells.Add(start..line.Length);
-        return cells;
-    }
-
-    private static ReadOnlySpan<char> Trim(ReadOnlySpan<char> cell) => cell.Trim().Trim('"').Trim();
+    private sealed record TableStart(int Line, char Delimiter);
 }

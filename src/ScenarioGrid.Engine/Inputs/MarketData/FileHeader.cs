@@ -20,6 +20,9 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
     /// <summary>The headers as the file spells them.</summary>
     public IReadOnlyList<string> Headers => _headers;
 
+    /// <summary>Returns the message of <see cref="TitleRow"/> for the file, or null.</summary>
+    public required Func<string?> FindTitle { get; init; }
+
     /// <summary>Returns the index of each column that the file has, or null if the header has errors.</summary>
     public Dictionary<FileColumn, int>? Match(IReadOnlyList<FileColumn> columns)
     {
@@ -59,6 +62,11 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
     public void ReportMissing(string message, IEnumerable<FileColumn> columns)
     {
         var position = 1;
+        if (_indices.Count == 0 && FindTitle() is { } title)
+        {
+            message = $"no column is recognised, and {title}";
+        }
+
         foreach (var column in columns)
         {
             var bare = Array.FindIndex(_headers, header => IsBare(column, header));
@@ -75,11 +83,12 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
         problems.Add(file, row.Number, position, "MISSING_COLUMN", ConversionGuide.AppendTo(message));
     }
 
-    /// <summary>Returns whether two headers are equal apart from case, spaces and separators.</summary>
+    /// <summary>Returns whether two headers are equal apart from case, spaces, separators and NumPy's '#'.</summary>
     public static bool AreEqual(string one, string other) =>
         Fold(one).Equals(Fold(other), StringComparison.OrdinalIgnoreCase);
 
-    private static string Fold(string header) => string.Concat(header.Where(c => c is not (' ' or '-' or '_')));
+    private static string Fold(string header) =>
+        string.Concat(header.TrimStart('#').Where(c => c is not (' ' or '-' or '_')));
 
     private static bool IsBare(FileColumn column, string header) =>
         column.BareHeader is { } bare && AreEqual(bare, header);

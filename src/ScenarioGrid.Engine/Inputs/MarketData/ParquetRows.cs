@@ -114,9 +114,9 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
     private static async Task<ReadOnlyMemory<T>[]> ReadCellsAsync<T>(ParquetFile content, int column, int group)
     {
         var values = await content.ReadSequencesAsync<T>(column, group);
-        return Array.TrueForAll(values, value => value.Length <= CsvRows.MaxLineLength)
+        return Array.TrueForAll(values, value => value.Length <= CsvRows.MaxRowLength)
             ? values
-            : throw new InvalidDataException($"a cell has more than {CsvRows.MaxLineLength} characters");
+            : throw new InvalidDataException($"a cell has more than {CsvRows.MaxRowLength} characters");
     }
 
     private static async Task<Func<int, string>> ReadValuesAsync<T>(
@@ -129,5 +129,11 @@ internal sealed class ParquetRows(string file, Stream stream) : IRowSource
 
     private static string Format<T>(T value, string format)
         where T : struct =>
-        value is IFormattable number ? number.ToString(format, CultureInfo.InvariantCulture) : $"{value}";
+        value switch
+        {
+            // The shortest text of an exact time, such as 1.7E+15, would be taken for a rounded one.
+            double and >= 1e15 and var large => large.ToString("E16", CultureInfo.InvariantCulture),
+            IFormattable number => number.ToString(format, CultureInfo.InvariantCulture),
+            _ => $"{value}",
+        };
 }

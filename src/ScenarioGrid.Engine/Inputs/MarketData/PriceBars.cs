@@ -305,7 +305,7 @@ public sealed class PriceBars
         {
             if (price is not (> 1e-100 and < 1e100))
             {
-                throw Error(row, "prices must be finite and above 0; leave the cell empty to mark a gap");
+                throw Error(row, "prices must be finite and above 0; leave the close empty to mark a gap");
             }
         }
 

@@ -35,7 +35,7 @@ internal sealed partial class PriceColumns
 
     /// <summary>Finds the columns.</summary>
     /// <param name="file">The file's name for messages.</param>
-    /// <param name="head">The first four rows, or all rows if there are fewer.</param>
+    /// <param name="head">The first rows. It has at least four, unless the file has fewer.</param>
     /// <param name="options">The columns that the user has named.</param>
     /// <exception cref="PriceFileException">A column is missing or ambiguous.</exception>
     public PriceColumns(string file, IReadOnlyList<SourceRow> head, PriceFileOptions options)
@@ -44,7 +44,7 @@ internal sealed partial class PriceColumns
         _options = options;
         if (head.Count < 3)
         {
-            throw new PriceFileException($"{file}: a series needs at least 3 rows with a time and a price");
+            throw MissingColumn("a series needs at least 3 rows with a time and a price");
         }
 
         Count = head[0].Count;

@@ -5,8 +5,6 @@ namespace ScenarioGrid.Engine.Inputs.MarketData;
 /// remains, usually at the first row. A final pass parses the rows.</remarks>
 internal sealed class PriceReader
 {
-    private const int HeadRows = 4;
-
     /// <summary>The positions of open, high, low and close in files without a header: the order of most exchanges, that
     /// of Coinbase, and that of Bitfinex and KuCoin.</summary>
     private static readonly int[][] PriceOrders = [[0, 1, 2, 3], [2, 1, 0, 3], [0, 2, 3, 1]];
@@ -25,12 +23,19 @@ internal sealed class PriceReader
         // Cells are decoded on demand, so the enumeration stays open while the columns are examined.
         using var rows = source.ReadRows().GetEnumerator();
         var head = new List<SourceRow>();
-        while (head.Count < HeadRows && rows.MoveNext())
+        while (head.Count < TitleRow.HeadRows && rows.MoveNext())
         {
             head.Add(rows.Current);
         }
 
-        _columns = new PriceColumns(file, head, options);
+        try
+        {
+            _columns = new PriceColumns(file, head, options);
+        }
+        catch (PriceFileException) when (TitleRow.Describe(head) is { } title)
+        {
+            throw new PriceFileException(ConversionGuide.AppendTo($"{file}: {title}"));
+        }
     }
 
     /// <summary>Reads the bars in the requested period.</summary>
@@ -119,8 +124,10 @@ internal sealed class PriceReader
 
         if (rows == 0)
         {
-            var subject = _options.Symbol is { } symbol ? $"the symbol '{symbol}' and a price" : "a price";
-            throw new PriceFileException($"{_file}: no row has {subject}");
+            throw new PriceFileException(_options.Symbol is { } symbol
+                ? $"{_file}: no row has the symbol '{symbol}' and a price"
+                : $"{_file}: no row has a price, because column {_columns.Prices[^1] + 1} is empty; fill it in, or "
+                    + "name another column with the option close");
         }
 
         return isAmbiguous
@@ -158,8 +165,8 @@ internal sealed class PriceReader
         for (var i = 0; i < prices.Length; i++)
         {
             var column = _columns.Prices[i];
-            prices[i] = PriceText.Parse(row.Cell(column), decimalMark)
-                ?? throw Error(row, $"the price in column {column + 1} is not a number");
+            var price = PriceText.Parse(row.Cell(column), decimalMark);
+            prices[i] = price is null or double.NaN ? throw InvalidPrice(row, column) : price.Value;
         }
 
         return prices.Length > 1
@@ -192,10 +199,19 @@ internal sealed class PriceReader
         return new PriceBar(bar.Row, bar.Time, prices[order[0]], prices[order[1]], prices[order[2]], prices[order[3]]);
     }
 
-    private PriceFileException InvalidTime(SourceRow row) => Error(row, _options.DateFormat is { } format
-        ? $"the time does not match the dateFormat '{format}', or is not between 1900 and 2100"
-        : "the time is not a date in the file's format or a Unix time since 1990; name the column with the option "
-            + "time, or set the option dateFormat, for example to dd/MM/yyyy or unix-s");
+    private PriceFileException InvalidPrice(SourceRow row, int column) => PriceText.IsMissing(row.Cell(column))
+        ? Error(row, $"the price in column {column + 1} is empty or missing, although the row has a close; fill it in, "
+            + "delete the row, or read closes alone with the option close")
+        : Error(row, $"the price in column {column + 1} is not a number");
+
+    private PriceFileException InvalidTime(SourceRow row)
+    {
+        var problem = _options.DateFormat is { } format
+            ? $"the time does not match the dateFormat '{format}', or is not between 1900 and 2100"
+            : "the time is not a date in the file's format or a Unix time since 1990; name the column with the option "
+                + "time, or set the option dateFormat, for example to dd/MM/yyyy or unix-s";
+        return Error(row, TimeFormat.Explain(_columns.GetTime(row), problem));
+    }
 
     private PriceFileException Error(SourceRow row, string message) =>
         new($"{_file}: {_source.RowName} {row.Number}: {message}");

@@ -87,11 +87,19 @@ public sealed partial class TimeFormat
         return Math.Abs(valid.Seconds - wholeSeconds) < 0.002 ? valid with { Seconds = wholeSeconds } : valid;
     }
 
+    /// <summary>Returns the cause for which a cell is no time if it was rounded, and otherwise the advice.</summary>
+    public static string Explain(string text, string advice) => IsRounded(text)
+        ? "the time has been rounded to six digits, as a spreadsheet saves a long number, and can be hours off; "
+            + "export the data again with all digits, or with dates"
+        : advice;
+
+    private static bool IsRounded(string text) => text.AsSpan().ContainsAny('E', 'e') && Rounded().IsMatch(text);
+
     private static TimeFormat WithClock(string date) => new(date, [.. ClockPatterns.Select(clock => date + clock)]);
 
     private FileTime? ParseUnix(string text)
     {
-        if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
+        if (IsRounded(text) || !double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number))
         {
             return null;
         }
@@ -147,6 +155,10 @@ public sealed partial class TimeFormat
         var withMinutes = HourOffset().Replace(withZone, "$0:00");
         return ExtraDigits().Replace(withMinutes, "");
     }
+
+    /// <summary>Matches a Unix time with an exponent and at most six digits, such as 1.70925E+12.</summary>
+    [GeneratedRegex(@"^[1-9]([.,]\d{0,5})?[Ee]\+?(0?9|1[0-8])$")]
+    private static partial Regex Rounded();
 
     [GeneratedRegex(" ?(UTC|GMT)$")]
     private static partial Regex UtcSuffix();

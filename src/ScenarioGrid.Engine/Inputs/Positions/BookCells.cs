@@ -54,6 +54,8 @@ internal static class BookCells
         return isOn || text == "1";
     }
 
+    /// <remarks>U+FFFD stands for a character that another program has lost, so two names could be merged.</remarks>
     private static bool HasControlCharacter(ReadOnlySpan<char> text) =>
-        text.ContainsAnyInRange('\0', '\u001f') || text.ContainsAnyInRange('\u007f', '\u009f');
+        text.ContainsAnyInRange('\0', '\u001f') || text.ContainsAnyInRange('\u007f', '\u009f')
+        || text.Contains('\ufffd');
 }

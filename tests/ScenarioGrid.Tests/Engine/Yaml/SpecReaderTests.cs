@@ -1,4 +1,5 @@
 using System.Text;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 
 namespace ScenarioGrid.Tests.Engine.Yaml;
@@ -147,10 +148,25 @@ public class SpecReaderTests
     public void An_invalid_UTF8_byte_is_reported_with_its_location()
     {
         byte[] second = [.. "a: 1\r\nb: "u8, 0xff, .. "\n"u8];
-        Assert.Equal("f:2:4: ENCODING: byte 0xFF is not UTF-8", TestYaml.Read(second).Problems);
-        Assert.Equal("f:1:1: ENCODING: byte 0xC0 is not UTF-8", TestYaml.Read([0xc0, 0x80]).Problems);
-        Assert.Equal("f:1:2: ENCODING: byte 0xED is not UTF-8", TestYaml.Read([0x61, 0xed, 0xa0, 0x80]).Problems);
-        Assert.Equal("f:1:1: ENCODING: byte 0xFF is not UTF-8", TestYaml.Read(Encoding.Unicode.GetPreamble()).Problems);
+        const string Message = $"ENCODING: the line {StrictText.Problem}";
+        Assert.Equal($"f:2:4: {Message}", TestYaml.Read(second).Problems);
+        Assert.Equal($"f:1:1: {Message}", TestYaml.Read([0xc0, 0x80]).Problems);
+        Assert.Equal($"f:1:2: {Message}", TestYaml.Read([0x61, 0xed, 0xa0, 0x80]).Problems);
+        Assert.Equal($"f:1:3: {Message}", TestYaml.Read([0x61, 0x61, 0xe2, 0x82]).Problems);
+        Assert.Equal($"f:1:1: {Message}", TestYaml.Read(Encoding.Unicode.GetPreamble()).Problems);
+    }
+
+    [Theory]
+    [InlineData("a: 1\ndescription: Aave: a crash\nb: 2", true)]
+    [InlineData("a: 1\ndescription: The question is:\nb: 2", true)]
+    [InlineData("a:\n  - name: Step 1: the crash", true)]
+    [InlineData("a: 1\n  b: 2", false)]
+    public void A_colon_in_an_unquoted_value_is_named_as_the_cause(string text, bool isCause)
+    {
+        var problems = TestYaml.Read(text).Problems;
+
+        Assert.StartsWith(isCause ? "f:2:" : "f:", problems, StringComparison.Ordinal);
+        Assert.Equal(isCause, problems.Contains("colon", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -194,8 +194,8 @@ public sealed class PositionFilesTests : IDisposable
     [InlineData(Header + "\na,WETH,50,\na,USDC,,60.000\nb,WETH,1,\nb,USDC,,950", "NOT_A_NUMBER")]
     [InlineData(Header + "\na,WETH,1.125,\na,USDC,,60.000\nb,WETH,1,\nb,USDC,,950.000", null)]
     [InlineData(Positions + "whale,WETH,50000,\nwhale,USDC,,60", null)]
-    [InlineData("{\"data\": {\"items\": [{\"user\": \"0xab\", \"borrowAssets\": 6}]}}", "UNREADABLE_FILE")]
-    [InlineData("[\n  {\"account\": \"a\", \"asset\": \"WETH\"}\n]", "UNREADABLE_FILE")]
+    [InlineData("{\"data\": {\"items\": [{\"user\": \"0xab\", \"borrowAssets\": 6}]}}", "MISSING_COLUMN")]
+    [InlineData("[\n  {\"account\": \"a\", \"asset\": \"WETH\"}\n]", "MISSING_COLUMN")]
     public void A_book_is_read_only_if_its_format_and_magnitudes_are_clear(string positions, string? code)
     {
         Read(positions);

@@ -1,0 +1,182 @@
+using System.Text;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Engine.Inputs.MarketData;
+using ScenarioGrid.Engine.Inputs.Positions;
+
+namespace ScenarioGrid.Tests.Engine.Inputs.MarketData;
+
+public sealed class CsvRowsTests : IDisposable
+{
+    private const string Bars = "2024-01-01,101,100,102,99\n2024-01-02,103,101,104,100\n2024-01-03,102,103,104,101\n";
+    private const string Assets = "asset,price,threshold,bonus,follows\nWETH,2000,0.83,0.05,ETH\nUSDC,1,0,0,USD\n";
+
+    private static readonly FileColumn A = new("a");
+    private static readonly FileColumn B = new("b");
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("scenariogrid-test-").FullName;
+    private readonly DiagnosticBag _problems = new();
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public void Random_tables_are_read_back_unchanged_with_their_line_numbers()
+    {
+        var piece = Gen.OneOf("a", "7", " ", "\"", ",", ";", "\t", "|", "\n", "\r\n", "#", "\u20ae", "\U0001F600");
+        var cell = piece.Array[0, 6].Select(pieces => string.Concat(pieces).Trim());
+        var table = Gen.Int[2, 5].SelectMany(width => cell.Array[width].Where(row => row[^1] != "").Array[1, 30]);
+        var layout = Gen.Select(Gen.Char[",;\t|"], Gen.OneOf("\n", "\r\n", "\r"), Gen.Bool);
+        var encodings = Gen.OneOf<Encoding>(new UTF8Encoding(false), Encoding.UTF8, Encoding.Unicode);
+        var random = new PCG(stream: 1, seed: 116);
+        for (var sample = 0; sample < 500; sample++)
+        {
+            var (rows, style, encoding) = Gen.Select(table, layout, encodings).Generate(random, null, out _);
+            var (delimiter, ending, quotesAll) = style;
+            string Format(string text) => quotesAll || text.AsSpan().ContainsAny("\",;\t|\n")
+                ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+                : text;
+            var lines = Array.ConvertAll(rows, row => string.Join(delimiter, row.Select(Format)) + ending);
+            using var stream = new MemoryStream([.. encoding.Preamble, .. encoding.GetBytes(string.Concat(lines))]);
+
+            var read = new CsvRows("t.csv", stream).ReadRows().ToList();
+
+            Assert.Equal(rows, read.Select(row => row.ToArray()));
+            var heights = Array.ConvertAll(lines, line => line.ReplaceLineEndings("\n").Count(c => c == '\n'));
+            Assert.Equal(heights.Select((_, row) => 1 + heights[..row].Sum()), read.Select(row => row.Number));
+        }
+    }
+
+    [Theory]
+    [InlineData("a,b\n1,5\" pipe\n2,6\" pipe\n3,x\n")]
+    [InlineData("a,b\n1,\"open\n2,x\n")]
+    [InlineData("a,b\n1,\"open\n2,\"open\n3,x\n")]
+    public void Stray_quotation_marks_never_join_rows(string text)
+    {
+        using var file = ColumnFile.Open(Write(text), "t.csv", [A, B], _problems)!;
+
+        Assert.False(file.Read());
+        var error = Assert.Single(_problems.Sorted());
+        Assert.Equal(2, error.Line);
+        Assert.Contains("quotation mark", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(CsvRows.MaxRowLength)]
+    [InlineData(20_000_000)]
+    public void A_row_beyond_the_limit_is_refused_with_its_line(int length)
+    {
+        using var file = ColumnFile.Open(Write($"a,b\n1,2\n3,{new string('x', length)}\n"), "t", [A, B], _problems)!;
+
+        Assert.True(file.Read());
+        Assert.False(file.Read());
+        Assert.Equal(3, Assert.Single(_problems.Sorted()).Line);
+    }
+
+    [Fact]
+    public void An_invalid_byte_is_located_far_into_a_file_with_a_byte_order_mark()
+    {
+        var path = Write("\ufeffa,b\r\n" + string.Concat(Enumerable.Repeat("1,2\r\n", 50_000)));
+        File.AppendAllBytes(path, [0xfc, .. ",2\r\n"u8]);
+
+        using var file = ColumnFile.Open(path, "t.csv", [A, B], _problems)!;
+        while (file.Read())
+        {
+            Assert.Equal(2, file.Number(B));
+        }
+
+        Assert.Equal(50_002, Assert.Single(_problems.Sorted()).Line);
+    }
+
+    [Theory]
+    [InlineData("# date,close,open,high,low\n")]
+    [InlineData("# Exported: 2024-02-10\n# Daily bars\ndate,close,open,high,low\n")]
+    [InlineData("sep=,\nhttps://example.com,,,,\ndate,close,open,high,low\n")]
+    [InlineData("\"the\ndate\",close,open,high,low\n")]
+    public void A_header_is_never_taken_for_a_comment(string head)
+    {
+        var bars = PriceFile.Read(Write(head + Bars), new()).Rows;
+
+        Assert.Equal([101, 103, 102], bars.Select(bar => bar.Close));
+    }
+
+    [Theory]
+    [InlineData("#,account,asset,supplied,borrowed\n1,", "2,")]
+    [InlineData("# account,asset,supplied,borrowed\n", "")]
+    [InlineData("https link (x://),account,asset,supplied,borrowed\n\"a,\nb\",", ",")]
+    public void A_book_keeps_its_header_and_the_name_of_an_account(string head, string secondStart)
+    {
+        const string Account = "\"The \"\"Big\"\" Fund, Inc.\"";
+        var positions = Write($"{head}{Account},WETH,1000,0\n{secondStart}{Account},USDC,0,1500000\n");
+
+        var book = PositionFiles.Read(positions, Write(Assets), new(), _problems)!;
+
+        Assert.Equal("The \"Big\" Fund, Inc.", Assert.Single(book.Accounts).Id);
+        Assert.Equal(1_500_000, book.Accounts[0].Holdings[1].Borrowed);
+    }
+
+    [Theory]
+    [InlineData("Report,,,,\n")]
+    [InlineData("Report,,,,\nby Ann,,,,\n,,,,\n")]
+    [InlineData("# Exported on Monday, 4 March\n")]
+    [InlineData("Report; final\n")]
+    public void A_title_that_has_a_delimiter_is_named_as_the_cause(string title)
+    {
+        var path = Write($"{title}date,close,open,high,low\n{Bars}");
+
+        var error = Assert.Throws<PriceFileException>(() => PriceFile.Read(path, new()));
+
+        Assert.Contains("line 1 seems to be a title", error.Message, StringComparison.Ordinal);
+        Assert.Null(ColumnFile.Open(path, "t.csv", [new("close")], _problems));
+        Assert.Contains("seems to be a title", Assert.Single(_problems.Sorted()).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_header_with_other_names_is_not_called_a_title()
+    {
+        Assert.Null(ColumnFile.Open(Write("x,y\n1,2\n"), "t.csv", [A, B], _problems));
+
+        Assert.DoesNotContain("title", Assert.Single(_problems.Sorted()).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_empty_price_is_named_as_the_cause()
+    {
+        var path = Write($"date,close,open,high,low\n{Bars}2024-01-04,102,,104,101\n");
+
+        var error = Assert.Throws<PriceFileException>(() => PriceFile.Read(path, new()));
+
+        Assert.Contains("line 5: the price in column 3 is empty", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("1.70925E+12", true)]
+    [InlineData("1,70925E+12", true)]
+    [InlineData("1.7e+09", true)]
+    [InlineData("1.709251260000000000e+09", false)]
+    [InlineData("1709251260000", false)]
+    public void A_time_that_a_spreadsheet_has_rounded_is_refused_with_that_cause(string time, bool isRounded)
+    {
+        var path = Write($"time;amount_usd\n{time};50000\n1709337660;50000\n1709424060;50000\n");
+
+        var record = TransferReader.Read(path, _problems);
+        var error = Record.Exception(() => PriceFile.Read(path, new() { Close = "amount_usd" }));
+
+        Assert.Equal(isRounded, record is null);
+        Assert.Equal(isRounded, _problems.ToString().Contains("rounded", StringComparison.Ordinal));
+        Assert.Equal(isRounded ? true : null, error?.Message.Contains("rounded", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_list_may_have_one_column_or_quoted_notes()
+    {
+        Assert.Equal([(2, "x"), (4, "y")], ListFile.Read(Write("# one; two\nx\n\n\"y\"\n")));
+        Assert.Equal([(1, "x"), (3, "y")], ListFile.Read(Write("x,\"a \"\"b\"\",\nc\"\ny,d\n")));
+    }
+
+    private string Write(string text)
+    {
+        var path = Path.Combine(_folder, $"{Directory.GetFiles(_folder).Length}.csv");
+        File.WriteAllText(path, text);
+        return path;
+    }
+}
