@@ -454,7 +454,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var payable = p.BackingType == PegBackingType.Reserve ? Vec.Max(AvailableReserve(i) - crossing, 0) : accepted;
         var sent = Vec.Where(hasBridge, p.BridgedShare * Vec.Min(accepted, payable));
         var direct = Vec.Select(hasBridge, (1 - p.BridgedShare) * Vec.Min(accepted, payable), accepted);
-        return direct + BridgedRedemptions.Step(tick, i, sent, par);
+
+        // Rounding can leave more tokens on the bridge than in the queue, which matters once a run has taken the rest.
+        return Vec.Min(direct + BridgedRedemptions.Step(tick, i, sent, par), requested);
     }
 
     /// <summary>Pays redemptions as far as the backing allows, and returns the number of tokens redeemed.</summary>

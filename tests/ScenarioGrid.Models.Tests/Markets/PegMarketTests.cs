@@ -41,6 +41,20 @@ public partial class PegMarketTests
         Assert.Equal(1e6 - redeemed, market.Supply.Span[0], 1e-6);
     }
 
+    [Theory]
+    [InlineData(400, 400)]
+    [InlineData(1000.001, 1000)]
+    public void A_bridge_redeems_no_more_tokens_than_are_queued(double arriving, double redeemed)
+    {
+        var (market, harness) = Run(NoNoise with { InitialQueueShare = new(0.001) }, ticks: 0, paths: 8, Hour);
+        harness.Set(market.BridgedRedemptions.BridgeTransfers.BridgeTransitTime, 0).Start();
+        market.BridgedRedemptions.Crossing.Span.Fill(arriving);
+
+        harness.Step();
+
+        Assert.Equal(redeemed, market.Redeemed.Span[0], 1e-9);
+    }
+
     // The attacker receives unbacked tokens worth 10 % of the supply, and the remaining assets back all tokens.
     [Theory]
     [InlineData(1)]
