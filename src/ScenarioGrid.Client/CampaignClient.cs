@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Runs;
@@ -276,7 +277,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     {
         if (collected < status.Cells)
         {
-            var clusterOption = address is null ? "" : $" --cluster {address}";
+            var clusterOption = address is null ? "" : $" --cluster {ShellCommand.Quote(address)}";
             throw new GridException(GridErrorCode.ResultsDamaged, FormattableString.Invariant(
                 $"{status.Cells - collected} results of {status.Campaign} from {address ?? "the grid"} are damaged; ")
                 + $"recompute them with: scenariogrid retry {status.Campaign}{clusterOption}");

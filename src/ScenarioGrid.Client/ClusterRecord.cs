@@ -119,7 +119,7 @@ public sealed class ClusterRecord : RunRecord
 
     /// <inheritdoc/>
     protected override string DescribeRepair() => IsOfThisVersion
-        ? $"compute it again with: scenariogrid retry {Id} --cluster {_cluster.Address}"
+        ? $"compute it again with: scenariogrid retry {Id} --cluster {ShellCommand.Quote(_cluster.Address)}"
         : "restore the store from a backup";
 
     /// <inheritdoc/>

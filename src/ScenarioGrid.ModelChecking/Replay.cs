@@ -1,4 +1,3 @@
-using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
@@ -87,13 +86,14 @@ public static class Replay
     private static SpecMap? FindEntry(SpecMap map, string key) =>
         map.TryGet(key, out var node) ? node as SpecMap : null;
 
+    private static string ToFlowYaml(SpecEntry entry) => $"{YamlText.Quote(entry.Key)}: {ToFlowYaml(entry.Value)}";
+
     /// <summary>Formats a node as single-line YAML (flow style).</summary>
     private static string ToFlowYaml(SpecNode node) => node switch
     {
-        SpecMap map => $"{{{string.Join(", ", map.Entries.Select(e => $"{e.Key}: {ToFlowYaml(e.Value)}"))}}}",
+        SpecMap map => $"{{{string.Join(", ", map.Entries.Select(ToFlowYaml))}}}",
         SpecList list => $"[{string.Join(", ", list.Items.Select(ToFlowYaml))}]",
-        SpecScalar scalar => new StringBuilder("\"").Append(scalar.Text.Replace("\"", "\\\"", StringComparison.Ordinal))
-            .Append('"').ToString(),
+        SpecScalar scalar => YamlText.QuoteAlways(scalar.Text),
         _ => "",
     };
 }

@@ -103,7 +103,8 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         string.Join(' ', folder.Grid.Axes.Concat(folder.Campaign.StressCases.Axes)
         .Zip(settings, (axis, value) => FormattableString.Invariant($"{axis.Name}={value:R}")));
 
-    private static double[] ParseSettings(string text) => [.. text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+    /// <remarks>The name of a setting may contain an asset's name, and therefore spaces.</remarks>
+    private static double[] ParseSettings(string text) => [.. text.Split(' ').Where(word => word.Contains('='))
         .Select(s => double.Parse(s.AsSpan(s.LastIndexOf('=') + 1), CultureInfo.InvariantCulture))];
 
     /// <summary>Reads the cases in a file. A missing or damaged file gives none, so they are simulated again.</summary>

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Kernel.Components;
 
@@ -81,7 +82,7 @@ public static class RunCompatibility
     internal static string DescribeRepair(RunManifest manifest, ComponentCatalog kinds, string path) => manifest switch
     {
         { Cluster: { } cluster } =>
-            $"delete it and fetch it again with: scenariogrid show {manifest.Run} --cluster {cluster}",
+            $"delete it and fetch it again with: {ShellCommand.Format(["show", manifest.Run, "--cluster", cluster])}",
         _ when CanCompute(manifest, kinds) =>
             $"compute it again with: {ShellCommand.Format(["resume", RunLayout.GetShortPath(path)])}",
         _ => "restore it from a copy of the run",

@@ -7,22 +7,12 @@ internal static class FlashCrash
     /// <summary>The comment above such cases.</summary>
     public const string Comment = "    # ASSUMED: a flash crash of the long-tail tokens.";
 
-    /// <summary>The largest number of characters in a label.</summary>
-    private const int MaxLabelLength = 40;
-
     /// <summary>Returns the settings that turn price jumps into a flash crash.</summary>
     /// <param name="shocks">The names of the price jumps.</param>
     public static IEnumerable<string> ListSettings(IReadOnlyList<string> shocks) =>
         [.. shocks.Select(shock => $"{shock}.fall: 15m"), .. shocks.Select(shock => $"{shock}.size: -40 %")];
 
     /// <summary>Returns the entry under <c>labels</c> by which reports call the case a flash crash.</summary>
-    public static string FormatLabel(string shock, string token)
-    {
-        const string Suffix = " flash crash in";
-        var room = MaxLabelLength - Suffix.Length;
-
-        // Long names of one series differ in their ends, and labels must be distinct.
-        var name = token.Length > room ? token[^room..] : token;
-        return $"  {shock}.fall: {StarterYaml.Quote(name + Suffix)}";
-    }
+    public static string FormatLabel(string shock, string token) =>
+        $"  {shock}.fall: {StarterYaml.Label(token, "flash crash in")}";
 }

@@ -1,18 +1,24 @@
 using System.Globalization;
-using System.Text.Json;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Units;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 
 namespace ScenarioGrid.Starters;
 
 /// <summary>The formats of names and amounts in a generated campaign.</summary>
 internal static class StarterYaml
 {
-    /// <summary>Returns a text as a YAML scalar, in quotes if necessary.</summary>
-    public static string Quote(string text) =>
-        SafeName.IsValid(text) && char.IsAsciiLetter(text[0]) ? text : JsonSerializer.Serialize(text);
+    /// <summary>The most characters that the label of a setting may have.</summary>
+    public const int MaxLabelLength = 40;
+
+    /// <summary>Formats the label of a term of a token. It cuts the start of a name that is too long.</summary>
+    /// <remarks>Long names of one series differ in their ends, and labels must be distinct.</remarks>
+    public static string Label(string token, string term)
+    {
+        var label = $"{token} {term}";
+        return Quote(label[Math.Max(0, label.Length - MaxLabelLength)..]);
+    }
 
     /// <summary>Formats an estimated amount with two significant digits.</summary>
     public static string Dollars(double value) =>

@@ -226,7 +226,7 @@ public sealed class EventReplay
             {
                 problems.Add(recorded.Folder, 1, 1, "BACKTEST_MARKET", $"the price factor {factor} needs a "
                     + $"{ReplayKind} of its own that {Lender.Name} uses; name it after the factor, or write "
-                    + $"--market {factor}=NAME");
+                    + ShellCommand.Option("--market", factor, "NAME"));
                 return null;
             }
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Local;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Grains.Hosting;
@@ -115,7 +116,9 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
     {
         if (running is { Urls: [_, ..] } && running.ConnectionsFile != ConnectionsFile)
         {
-            var used = running.ConnectionsFile is { } file ? $"with --connections-file {file}" : "without that option";
+            var used = running.ConnectionsFile is { } file
+                ? $"with --connections-file {ShellCommand.Quote(file)}"
+                : "without that option";
             throw new CommandException(ExitCode.Usage, "--connections-file differs from the running silos, which "
                 + $"were started {used}; do the same, or stop the cluster first: scenariogrid cluster down");
         }

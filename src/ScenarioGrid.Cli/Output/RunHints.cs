@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Runs;

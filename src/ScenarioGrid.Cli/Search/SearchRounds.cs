@@ -7,6 +7,7 @@ using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Summary;
@@ -308,8 +309,8 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
             _isDisputed = true;
             throw new CommandException(ExitCode.Failed,
                 $"DISPUTED: silos disagree on results of round {id}, so the search has no result. Its rounds are kept "
-                + $"at {grid.Cluster.Address} and in {_roundsPath}. Have a third silo decide with "
-                + $"'scenariogrid retry {id} --cluster {grid.Cluster.Address}', then run this command again");
+                + $"at {grid.Cluster.Address} and in {_roundsPath}. Before you run this command again, have a third "
+                + $"silo decide with: {ShellCommand.Format(["retry", id, "--cluster", grid.Cluster.Address])}");
         }
 
         if (status.State != CampaignState.Completed)
@@ -388,7 +389,7 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
         {
             terminal.WriteMessage($"could not remove the rounds of this search ({e.Message}). "
                 + "Run the same command again, or: "
-                + $"scenariogrid rm {string.Join(' ', _submitted)} --cluster {grid.Cluster.Address}");
+                + ShellCommand.Format(["rm", .. _submitted, "--cluster", grid.Cluster.Address]));
         }
     }
 }

@@ -11,12 +11,21 @@ public static class SafeName
     /// <summary>The naming rule, for use in error messages.</summary>
     public const string Rule = "use at most 64 letters, digits, '.', '_' and '-', not starting with '.' or '-'";
 
+    /// <summary>The maximum length of the name of an account, an asset or a price factor.</summary>
+    public const int MaxSymbolLength = 128;
+
     private const int MaxLength = 64;
 
     /// <summary>Returns true if a text is a valid name.</summary>
     public static bool IsValid(string text) =>
         text.Length is > 0 and <= MaxLength && text[0] is not ('.' or '-')
         && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '-');
+
+    /// <summary>Returns true if a text can name an asset, as in a book. It is not safe as a file name or key.</summary>
+    public static bool IsSymbol(string text) => text.Length is > 0 and <= MaxSymbolLength && !text.Any(char.IsControl);
+
+    /// <summary>Returns true if a symbol can name a price factor, which becomes part of the route to a slot.</summary>
+    public static bool IsFactor(string symbol) => !symbol.AsSpan().ContainsAny('/', '|');
 
     /// <summary>Returns true if Windows reads a file name as a device, or removes its last character.</summary>
     public static bool IsReservedOnWindows(string name)

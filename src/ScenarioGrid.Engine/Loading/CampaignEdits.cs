@@ -202,7 +202,7 @@ public static class CampaignEdits
 
         if (axis.Unit is null)
         {
-            return $"\"{axis.FormatValue(value)}\"";
+            return YamlText.QuoteAlways(axis.FormatValue(value));
         }
 
         if (axis.Setting is { } parameter)

@@ -280,7 +280,7 @@ public static class CampaignOverrides
     {
         foreach (var entry in (node as SpecMap)?.Entries ?? [])
         {
-            output.Append(' ', indent).Append(QuoteIfNeeded(entry.Key)).Append(':');
+            output.Append(' ', indent).Append(YamlText.Quote(entry.Key)).Append(':');
             WriteValue(output, entry.Value, indent);
         }
 
@@ -295,7 +295,7 @@ public static class CampaignOverrides
     {
         if (value is SpecScalar scalar)
         {
-            output.Append(' ').Append(scalar.IsPlain ? scalar.Text : QuoteIfNeeded(scalar.Text, force: true));
+            output.Append(' ').Append(scalar.IsPlain ? scalar.Text : YamlText.QuoteAlways(scalar.Text));
             output.Append('\n');
         }
         else if (value is SpecMap { Entries.Count: 0 })
@@ -315,7 +315,7 @@ public static class CampaignOverrides
 
     /// <summary>Formats an item of a flow list, quoting it if it contains a comma, bracket or brace.</summary>
     private static string FormatListItem(SpecScalar item) =>
-        item.IsPlain && !item.Text.AsSpan().ContainsAny(",[]{}") ? item.Text : QuoteIfNeeded(item.Text, force: true);
+        item.IsPlain && !item.Text.AsSpan().ContainsAny(",[]{}") ? item.Text : YamlText.QuoteAlways(item.Text);
 
     /// <summary>Returns the path of the parent. Keys that name settings contain dots themselves.</summary>
     private static string GetParentPath(string path)
@@ -333,13 +333,4 @@ public static class CampaignOverrides
     }
 
     private static string GetKey(string path, string parent) => path[(parent.Length == 0 ? 0 : parent.Length + 1)..];
-
-    private static string QuoteIfNeeded(string text, bool force = false)
-    {
-        var isPlain = !force && text.Length > 0
-            && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '_' or '-' or '.' or '/');
-        return isPlain ? text : "\"" + text.Replace("\\", "\\\\", StringComparison.Ordinal)
-            .Replace("\"", "\\\"", StringComparison.Ordinal).Replace("\n", "\\n", StringComparison.Ordinal)
-            .Replace("\t", "\\t", StringComparison.Ordinal) + "\"";
-    }
 }

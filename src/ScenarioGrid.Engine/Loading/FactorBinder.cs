@@ -161,7 +161,7 @@ internal sealed class FactorBinder(KeyReader keys)
             .Where(asset => asset.Factor != BookAsset.DollarFactor);
     }
 
-    /// <summary>Checks that each key names a factor or an asset, and can be part of the name of a measure.</summary>
+    /// <summary>Checks that each key names a factor or an asset, and can be part of the name of a slot.</summary>
     private bool CheckKeys(SpecMap oracles, PositionBook book)
     {
         var errorsBefore = Problems.Count;
@@ -179,10 +179,10 @@ internal sealed class FactorBinder(KeyReader keys)
             {
                 ReportUnknownFactor(oracles, entry, book, known);
             }
-            else if (!SafeName.IsValid(entry.Key))
+            else if (!SafeName.IsFactor(entry.Key))
             {
                 Problems.Add(entry.Value, "NAME", $"{Diagnostic.Quote(entry.Key)} cannot be the name of a price "
-                    + $"factor; rename it in the file of assets, and {SafeName.Rule}");
+                    + "factor; in the column 'follows', give it a name without '/' and '|'");
             }
             else if (earlier.Find(name => SafeName.HaveSameColumn(name, entry.Key)) is { } other)
             {

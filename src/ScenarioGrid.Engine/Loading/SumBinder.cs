@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
@@ -15,7 +16,7 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="all">All measures. Sums are appended to this list.</param>
 /// <param name="cases">The measures of the named cases.</param>
 /// <param name="find">Returns the index of a measure by name, or null after reporting an error.</param>
-internal sealed class SumBinder(
+internal sealed partial class SumBinder(
     BoundScenario system, KeyReader keys, ValueReader values, double horizon, MeasureList all,
     CaseMeasures cases, Func<SpecScalar, string, string, int?> find)
 {
@@ -94,9 +95,13 @@ internal sealed class SumBinder(
         return causes;
     }
 
+    /// <summary>Matches a plus sign that is not the end of a name such as USD+ or USD0++.</summary>
+    [GeneratedRegex(@"(?<=\s)\+|(?<!\+)\+(?=\s*[\w$]|[-.]\d|\s*\*[.-])")]
+    private static partial Regex Plus();
+
     private void AddSum(SpecEntry entry, SpecScalar sum)
     {
-        Term?[] read = [.. sum.Text.Split('+').SelectMany(part => ReadDifference(sum, part))];
+        Term?[] read = [.. Plus().Split(sum.Text).SelectMany(part => ReadDifference(sum, part))];
         if (read.Contains(null))
         {
             // A term of an invalid instance has no error of its own.

@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ParameterInfo = ScenarioGrid.Kernel.Components.ParameterInfo;
 
@@ -273,7 +274,6 @@ public sealed class WhatIfInputs
     {
         string Format(LimitSpec limit) =>
             changes.TryGetValue(GetCondition(limit), out var bound) ? $"{GetCondition(limit)} {bound}" : limit.Text;
-        static string Quote(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
-        return $"limits=[{string.Join(", ", _complete.Limits.Select(Format).Select(Quote))}]";
+        return $"limits=[{string.Join(", ", _complete.Limits.Select(Format).Select(YamlText.QuoteAlways))}]";
     }
 }

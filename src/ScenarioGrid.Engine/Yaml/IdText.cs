@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
 
-/// <summary>The check that keys and identifiers are ASCII, which rules out look-alike characters.</summary>
+/// <summary>The check that the identifiers of a campaign are ASCII, which rules out look-alike characters.</summary>
 internal static class IdText
 {
     /// <summary>Returns an <c>ID_CHARS</c> error at the first character outside printable ASCII, or null.</summary>

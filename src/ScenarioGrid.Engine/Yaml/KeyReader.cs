@@ -1,3 +1,4 @@
+using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Engine.Yaml;
@@ -31,6 +32,13 @@ public sealed class KeyReader(DiagnosticBag problems)
     public void ReportUnknown(SpecMap map, SpecEntry entry, IEnumerable<string> known)
     {
         var text = Suggestion.Text(entry.Key, known);
+
+        // A look-alike character cannot be seen in the suggestion.
+        if (text.Length > 0 && Ascii.IsValid(text) && IdText.Check(entry.Key) is { } error)
+        {
+            problems.AddRootCause(map.GetFile(entry), entry.Line, entry.Column, error.Code, error.Message);
+        }
+
         var allowed = text.Length > 0 ? text : $" (known here: {string.Join(", ", known.Distinct().Take(40))})";
         var message = $"unknown key {Diagnostic.Quote(entry.Key)}{allowed}";
         problems.Add(map.GetFile(entry), entry.Line, entry.Column, "UNKNOWN_KEY", message);

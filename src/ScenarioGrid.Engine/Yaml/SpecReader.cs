@@ -267,7 +267,8 @@ public sealed partial class SpecReader
             return null;
         }
 
-        if (IdText.Check(scalar.Value) is { } error)
+        // A key may contain any name from a book. Names that the file itself defines are checked when they are bound.
+        if (scalar.Value.Any(char.IsControl) && IdText.Check(scalar.Value) is { } error)
         {
             Add(key, error.Code, error.Message);
         }

@@ -40,8 +40,8 @@ internal sealed partial record InstanceLinks(
             "the name of a chain has at most 32 lower-case letters, digits and '-', and starts with a letter");
         Require(content.Chain is null || content.Chain == From(content).Chain,
             $"the block is on {From(content).Chain}, not on {content.Chain}; leave out --chain");
-        Require(new[] { content.Asset, content.QuoteAsset }.OfType<string>().All(SafeName.IsValid),
-            $"the symbol of an asset is invalid; {SafeName.Rule}");
+        Require(new[] { content.Asset, content.QuoteAsset }.OfType<string>().All(SafeName.IsSymbol),
+            $"the symbol of an asset must have 1 to {SafeName.MaxSymbolLength} printable characters");
         Require(content.QuoteAsset is null || (category == InstanceCategory.Venue && content.Asset is not null),
             "only a venue has a quote asset, and it needs --asset too");
         Require(content.QuoteAsset?.Equals(content.Asset, StringComparison.OrdinalIgnoreCase) != true,

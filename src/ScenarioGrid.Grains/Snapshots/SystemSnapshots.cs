@@ -1,8 +1,8 @@
-using System.Text.Json;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Starters.Systems;
 
@@ -76,8 +76,8 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
             item => $"    {item.Name}:\n      {item.Content.Definition.TrimEnd().ReplaceLineEndings("\n      ")}\n");
         return _imported.Count == 0 ? null : $"""
             # Copies of imported instances. To use later imports, repeat 'init' and replace this file and the tables.
-            description: {JsonSerializer.Serialize(description)}
-            warnings: {JsonSerializer.Serialize(warnings)}
+            description: {YamlText.Quote(description)}
+            warnings: [{string.Join(", ", warnings.Select(YamlText.Quote))}]
             scenario:
               instances:
             {string.Concat(instances)}
@@ -86,8 +86,7 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
 
     private SystemMember Read(string name, PreparedSnapshot snapshot, string? registeredName)
     {
-        name = string.Concat(name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
-        name = char.IsAsciiLetter(name[0]) ? name : $"instance-{name}";
+        name = InstanceNames.Derive(name, "instance-");
         var instance = SnapshotRules.Bind(snapshot.Content, snapshot.Tables, catalog);
         InstanceLinks.Check(snapshot.Content, SnapshotRules.GetCategory(instance.Kind));
         var links = InstanceLinks.From(snapshot.Content);

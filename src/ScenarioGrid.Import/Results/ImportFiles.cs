@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Runs;
@@ -177,8 +178,6 @@ public static class ImportFiles
     private static string ComputeHash(string text) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
-    private static string Quote(string text) => JsonSerializer.Serialize(text, Json);
-
     /// <summary>Names the source and the parameters that were not read. Reports show this text.</summary>
     private static string Describe(ImportResult result)
     {
@@ -199,11 +198,11 @@ public static class ImportFiles
         [
             $"# To change a value, set it in {Campaign}. 'import --update' replaces this file.",
             $"# A parameter that is not listed keeps its default, which is ASSUMED. {Provenance} has further details.",
-            $"description: {Quote(Describe(result))}",
+            $"description: {YamlText.Quote(Describe(result))}",
         ];
         if (result.Warnings.Count > 0)
         {
-            lines.AddRange(result.Warnings.Select(warning => $"  - {Quote(warning)}").Prepend("warnings:"));
+            lines.AddRange(result.Warnings.Select(warning => $"  - {YamlText.Quote(warning)}").Prepend("warnings:"));
         }
 
         lines.AddRange("scenario:", "  instances:");

@@ -345,7 +345,7 @@ public sealed class ComponentKind
                 return ReadPorts(part, chain);
             case PartMap map:
                 return map.Keys.SelectMany((key, index) => ReadPorts(map.At(index), chain)
-                    .Select(declared => declared.WithKey(key, index))
+                    .Select(declared => declared.WithKey(key, index, map.Labels?[index] ?? key))
                     .Select(keyed => (map.At(index) as INamingPart)?.Describe(keyed) ?? keyed));
             case Lane lane:
                 var port = ReadPort(chain, lane.Kind, lane.Unit, lane.Rows, lane.Route, lane.Fallback);

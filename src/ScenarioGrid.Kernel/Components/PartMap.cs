@@ -12,6 +12,9 @@ public abstract class PartMap
     /// <summary>The keys, in the order of the parts.</summary>
     public IReadOnlyList<string> Keys { get; }
 
+    /// <summary>The text that reports show for each key, or null to show the keys themselves.</summary>
+    public IReadOnlyList<string>? Labels { get; init; }
+
     /// <summary>Returns the part at an index, without its type.</summary>
     public abstract Part At(int index);
 }

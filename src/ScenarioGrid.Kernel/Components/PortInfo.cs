@@ -236,13 +236,13 @@ public sealed record PortInfo(
     };
 
     /// <summary>Returns the port of one part of a <see cref="PartMap"/>.</summary>
-    internal PortInfo WithKey(string key, int index)
+    internal PortInfo WithKey(string key, int index, string label)
     {
         string? Qualify(string? name) => name is null ? null : $"{name}.{key}";
         return this with
         {
             Name = $"{Name}.{key}",
-            DisplayName = $"{DisplayName} ({key})",
+            DisplayName = $"{DisplayName} ({label})",
             Key = key,
             KeyIndex = index,
             BalanceAsset = Qualify(BalanceAsset),

@@ -3,12 +3,12 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tables;
-using ScenarioGrid.Runs;
 using static ScenarioGrid.Reporting.Summary.FindingTopic;
 
 namespace ScenarioGrid.Reporting.Findings;

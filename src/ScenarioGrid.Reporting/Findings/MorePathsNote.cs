@@ -1,8 +1,8 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Findings;
 

@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Reporting.Tables;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Findings;
 

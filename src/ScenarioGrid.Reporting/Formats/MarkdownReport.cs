@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
@@ -9,7 +10,7 @@ namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>The summary as a forum post, in the Markdown that Discourse and GitHub both render.</summary>
 [ReportFormat("md")]
-internal sealed class MarkdownReport : ReportFormat
+internal sealed partial class MarkdownReport : ReportFormat
 {
     public override string FileName => "summary.md";
 
@@ -20,7 +21,7 @@ internal sealed class MarkdownReport : ReportFormat
         var summary = data.Summarise();
         var screen = new SummaryScreen(summary);
         var evidence = new EvidenceBlocks(data);
-        List<string> paragraphs = [$"## {Escape(screen.Title)}", Escape(summary.Description), Opening];
+        List<string> paragraphs = [$"## {Escape(screen.Title)}", FormatParagraph(summary.Description), Opening];
         paragraphs.Add(Format([new("Campaign", [summary.Campaign, screen.Scope]), .. screen.Scenario]));
         paragraphs.AddRange(SummaryTables.Limits(screen).Tables.Select(Format));
         paragraphs.Add(Format([.. screen.Victims, .. screen.Findings, screen.Checks]));
@@ -67,6 +68,13 @@ internal sealed class MarkdownReport : ReportFormat
         var caption = table.Caption is null ? "" : $"**{Escape(table.Caption)}**\n\n";
         return caption + string.Join('\n', lines);
     }
+
+    /// <summary>Escapes text that starts a line, where it could also open a list or draw a rule.</summary>
+    internal static string FormatParagraph(string text) => BlockMarker().Replace(Escape(text), @"$0\");
+
+    /// <summary>Matches the start of a line up to a character that marks a block.</summary>
+    [GeneratedRegex(@"^(\d+(?=[.)]( |$))|(?=[-+]))")]
+    private static partial Regex BlockMarker();
 
     /// <summary>Escapes text so that none of it is interpreted as Markdown, HTML or a formula.</summary>
     private static string Escape(string text)

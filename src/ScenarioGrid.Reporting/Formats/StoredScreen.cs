@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Formats;
 

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Formatting;
 

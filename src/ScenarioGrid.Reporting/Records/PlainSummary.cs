@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Analysis.Records;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Formatting;

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -72,17 +73,25 @@ internal sealed partial class StressPhrases(ScenarioInputs inputs)
     };
 
     /// <summary>Returns a name within a sentence. Only an ordinary word has an article.</summary>
-    private static string Name(string target)
+    private string Name(string target)
     {
+        // The name of an instance cannot spell a price factor such as USD0++.
+        var factors = Campaign.Instances.SelectMany(instance => instance.Kind.Data).OfType<PositionBook>()
+            .SelectMany(book => book.Pricing?.Factors ?? []).Where(factor => !factor.All(char.IsAsciiLetterOrDigit));
+        if (factors.Where(factor => InstanceNames.Derive(factor) == target).Distinct().ToList() is [var written])
+        {
+            return written;
+        }
+
         var name = SettingLabels.ToLowerCase(SettingLabels.FromInstance(target));
         return name.All(char.IsLower) ? $"the {name}" : name;
     }
 
     /// <summary>Fills in the targets. Several cannot be the subject of a clause, whose verb is singular.</summary>
-    private static IEnumerable<string> AddTargets(string clause, List<ShockSpec> shocks)
+    private IEnumerable<string> AddTargets(string clause, List<ShockSpec> shocks)
     {
         static string Repeat(int count) => count > 1 ? $" ({count} such shocks)" : "";
-        static string NameTarget(ShockSpec shock) => Name(shock.Target) + (shock.Part is { } part ? $" ({part})" : "");
+        string NameTarget(ShockSpec shock) => Name(shock.Target) + (shock.Part is { } part ? $" ({part})" : "");
         var names = shocks.CountBy(NameTarget).Select(name => name.Key + Repeat(name.Value)).ToList();
         var joined = names.Count > 2 ? $"{names[0]} and {names.Count - 1} others" : Prose.List(names);
         var targets = clause.StartsWith(TargetToken, StringComparison.Ordinal) ? names : [joined];

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Inputs;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Bridges;

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using ScenarioGrid.Analysis.Backtesting;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.Positions;
 
@@ -46,7 +47,7 @@ public sealed class EventStarter(EventFacts facts, RecordedEvent opening)
         return StarterCampaign.Create(opening.Book, files, null, problems, question);
     }
 
-    private static string GetMarket(FactorPrices prices) => new StarterFactor(prices.Factor, []).Prefix;
+    private static string GetMarket(FactorPrices prices) => InstanceNames.Derive(prices.Factor);
 
     private static string Format(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? value.GetString()! : JsonSerializer.Serialize(value);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;

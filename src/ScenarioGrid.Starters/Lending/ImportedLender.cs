@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Campaigns;
+
 namespace ScenarioGrid.Starters.Lending;
 
 /// <summary>An included file that defines the instance <c>lending</c> of a <see cref="StarterCampaign"/>.</summary>
@@ -17,5 +19,5 @@ public sealed record ImportedLender(string File, string CampaignName, long Chain
     public IReadOnlyCollection<string> LookAlikes { get; init; } = [];
 
     /// <summary>Returns the name of the venue of a price factor.</summary>
-    public static string GetVenueName(string factor) => new StarterFactor(factor, []).Prefix + "-venue";
+    public static string GetVenueName(string factor) => InstanceNames.Derive(factor) + "-venue";
 }

@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -16,7 +17,7 @@ internal sealed record StarterLimit(string Subject, string Bound, string Origin)
     /// <summary>The limit as a YAML scalar.</summary>
     public string Scalar => Subject.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '*')
         ? $"{Subject} {Bound}"
-        : Quote($"{Subject} {Bound}").Replace(@"\u003C", "<", StringComparison.Ordinal);
+        : Quote($"{Subject} {Bound}");
 
     /// <summary>The limit as an item of the section <c>limits</c>.</summary>
     public string Line => $"  - {Scalar}  # {Origin}";

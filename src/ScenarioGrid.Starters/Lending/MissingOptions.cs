@@ -1,4 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -22,7 +24,7 @@ public sealed class MissingOptions
         ?
         [
             "missing:  # A market feed stands in. State the real oracle, then delete its line.",
-            .. _oracles.Select(factor => $"  - {StarterYaml.Quote($"the oracle of {factor}")}"),
+            .. _oracles.Select(factor => $"  - {YamlText.Quote($"the oracle of {factor}")}"),
         ]
         : [];
 
@@ -49,8 +51,8 @@ public sealed class MissingOptions
                 + $"{string.Join(", ", bounded.Select(loss => loss.Key))}. The run fails unless you accept that loss.");
         }
 
-        var options = _oracles.Select(factor => $"--oracle {QuoteArgument($"{factor}=TYPE")}")
-            .Concat(bounded.Select(loss => $"--accept {QuoteArgument($"{loss.Key}={SuggestAmount(loss.Value)}")}"));
+        var accepted = bounded.Select(loss => ShellCommand.Option("--accept", loss.Key, SuggestAmount(loss.Value)));
+        var options = _oracles.Select(factor => ShellCommand.Option("--oracle", factor, "TYPE")).Concat(accepted);
         lines.AddRange(options.Any() ? [$"Add: {string.Join(' ', options)}"] : []);
         return lines.Count == 0 ? null : string.Join('\n', lines);
     }
@@ -65,7 +67,4 @@ public sealed class MissingOptions
     /// </summary>
     internal void AddLoss(string asset, double loss) =>
         _losses[asset] = Math.Max(loss, _losses.GetValueOrDefault(asset));
-
-    private static string QuoteArgument(string text) =>
-        text.All(c => char.IsLetterOrDigit(c) || c is '=' or '.' or '-' or '_' or '+') ? text : $"'{text}'";
 }

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -14,7 +15,6 @@ internal sealed class ProposalSettings(BookComparison proposal, string lender, I
 {
     private const string LiquidationRatio = "liquidationRatio";
     private const string Penalty = "penalty";
-    private const int MaxLabelLength = 40;
 
     /// <summary>The multiples of a proposed cap that show from which size a limit is breached.</summary>
     private static readonly double[] CapMultiples = [2, 4, 8];

@@ -1,6 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
-using static ScenarioGrid.Starters.StarterYaml;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 
 namespace ScenarioGrid.Starters.Lending;
 

@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -293,7 +294,7 @@ public sealed class StarterCampaign
 
     private string[] FormatLabels(List<StarterShock> varied)
     {
-        var lines = varied.ConvertAll(shock => $"  {shock.Name}.size: {Quote($"{shock.Factor.Name} price change")}");
+        var lines = varied.ConvertAll(shock => $"  {shock.Name}.size: {Label(shock.Factor.Name, "price change")}");
         lines.AddRange(_proposal?.Labels.Select(label => $"  {label}") ?? []);
         return ["labels:", .. lines, "  lending.largestBorrowerDraw: Largest borrower's credit drawn"];
     }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Yaml;
@@ -66,11 +67,13 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     public double Price => Assets[0].Asset.Price;
 
     /// <summary>The name with which the names of its instances begin. It starts with a letter.</summary>
-    public string Prefix => (char.IsAsciiLetter(Name[0]) ? "" : "token-")
-        + string.Concat(Name.Select(c => char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c) : '-'));
+    public string Prefix => InstanceNames.Derive(Name) + Ending;
 
     /// <summary>The name of its market.</summary>
     public string Market => FittedMarket ?? (IsPrefixTaken ? $"{Prefix}-market" : Prefix);
+
+    /// <summary>The ending that tells its prefix from that of a larger factor.</summary>
+    private string Ending { get; init; } = "";
 
     private bool IsPrefixTaken { get; init; }
 
@@ -91,8 +94,11 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         var factors = assets.OrderByDescending(total => total.Supplied + total.Borrowed)
             .GroupBy(total => total.Asset.Factor, (name, totals) => new StarterFactor(name, [.. totals]))
             .ToArray();
+        var endings = InstanceNames.GetEndings([.. factors.Select(factor => factor.Prefix)]);
+        factors = [.. factors.Zip(endings, (factor, ending) => factor with { Ending = ending })];
         factors = Array.ConvertAll(factors, factor => factor with
         {
+            IsPrefixTaken = factor.Prefix is "chain" or "lending",
             FileFactor = GetFileFactor(factor.Assets[0].Asset),
             Peg = pegs[factor.Name],
             StatedOracle = factor.Assets.Select(total => total.Asset.Oracle).FirstOrDefault(known => known is not null),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -97,7 +98,7 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
         var onset = Factor.IsPegged && !IgnoresDiscount ? "12h" : "6h";
         var duration = Factor.IsPegged ? "2h" : "12h";
         var size = Size.ToString("+0;-0", CultureInfo.InvariantCulture);
-        return $"    - {{at: {onset}, name: {Name}, shock: price-jump, market: {StarterYaml.Quote(Factor.Market)}, "
+        return $"    - {{at: {onset}, name: {Name}, shock: price-jump, market: {YamlText.Quote(Factor.Market)}, "
             + $"size: {size} %, fall: {duration}}}";
     }
 

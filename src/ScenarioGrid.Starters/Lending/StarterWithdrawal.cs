@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;

@@ -1,6 +1,6 @@
 using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Inputs.Positions;
-using static ScenarioGrid.Starters.StarterYaml;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 
 namespace ScenarioGrid.Starters.Options;
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Exposure;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Margin;
 
@@ -30,7 +31,10 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
     internal IReadOnlyList<int> Markets { get; private init; } = [];
 
     /// <summary>The start of the names of its instances and shocks.</summary>
-    internal string Prefix => char.IsAsciiLetter(Name[0]) ? Name.ToLowerInvariant() : $"m{Name.ToLowerInvariant()}";
+    internal string Prefix => InstanceNames.Derive(Name, "m") + Ending;
+
+    /// <summary>The ending that tells its prefix from that of a larger factor.</summary>
+    private string Ending { get; init; } = "";
 
     /// <summary>Returns the largest and the changed markets, and the factors that the others follow.</summary>
     /// <exception cref="FormatException">A market cannot get the price factor that it needs.</exception>
@@ -41,7 +45,7 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
         var changed = proposal?.Markets.ToList() ?? [];
         var active =
             book.FindActiveMarkets().Union(changed).OrderByDescending(index => interests[index].Total).ToList();
-        var separated = active.Where(index => SafeName.IsValid(book.Markets[index].Name)).Take(LargestMarkets)
+        var separated = active.Where(index => SafeName.IsFactor(book.Markets[index].Name)).Take(LargestMarkets)
             .Union(changed).Select(index => book.Markets[index].Name).ToHashSet();
 
         // A key that names a factor stands for all its markets, even if a market has that name too.
@@ -64,17 +68,12 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
         }
 
         Check(factors, changed.Select(index => book.Markets[index].Name));
-        return factors;
+        var endings = InstanceNames.GetEndings(factors.ConvertAll(factor => factor.Prefix));
+        return [.. factors.Zip(endings, (factor, ending) => factor with { Ending = ending })];
     }
 
     private static void Check(List<ExchangeFactor> factors, IEnumerable<string> changedMarkets)
     {
-        if (factors.Find(factor => !SafeName.IsValid(factor.Name)) is { } invalid)
-        {
-            throw new FormatException($"{invalid.Name} cannot name a price factor; rename it in both files, and "
-                + SafeName.Rule);
-        }
-
         var separate = factors.Where(factor => factor.IsChanged).Select(factor => factor.Name);
         if (changedMarkets.Except(separate).FirstOrDefault() is { } shared)
         {

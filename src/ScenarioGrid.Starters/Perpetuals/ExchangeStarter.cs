@@ -1,9 +1,11 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Starters.Lending;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Perpetuals;
@@ -74,8 +76,8 @@ public sealed class ExchangeStarter(
                 + "Give the largest open interest that you expect.");
         }
 
-        var options = LackingDepth.Select(factor => $"--depth {factor}=AMOUNT")
-            .Concat(LackingCap.Select(market => $"--change {market}.openInterestCap=AMOUNT"));
+        var options = LackingDepth.Select(factor => ShellCommand.Option("--depth", factor, "AMOUNT"))
+            .Concat(LackingCap.Select(name => ShellCommand.Option("--change", $"{name}.openInterestCap", "AMOUNT")));
         return lines.Count == 0 ? null : string.Join('\n', lines.Append($"Add: {string.Join(' ', options)}"));
     }
 
@@ -136,7 +138,7 @@ public sealed class ExchangeStarter(
             MarketTerm.Start => "start",
             _ => "open interest cap",
         };
-        return $"{setting.Market} {tier}{term}";
+        return Label(setting.Market, tier + term);
     }
 
     private IEnumerable<string> FormatDescription()
@@ -156,8 +158,9 @@ public sealed class ExchangeStarter(
 
     private IEnumerable<string> FormatMissing()
     {
-        var items = LackingDepth.Select(factor => $"  - the depth of {factor}")
-            .Concat(LackingCap.Select(market => $"  - the open interest cap of {market}")).ToList();
+        var items = LackingDepth.Select(factor => $"the depth of {factor}")
+            .Concat(LackingCap.Select(market => $"the open interest cap of {market}"))
+            .Select(item => $"  - {Quote(item)}").ToList();
         return items.Count == 0 ? [] : items.Prepend("missing:  # State each of these, then delete its line.");
     }
 
@@ -271,7 +274,7 @@ public sealed class ExchangeStarter(
         }
     }
 
-    private static string GetKey(MarketChange change) => Quote($"perps.{change.Setting.Key}").Trim('"');
+    private static string GetKey(MarketChange change) => Quote($"perps.{change.Setting.Key}");
 
     private IEnumerable<string> FormatLabels()
     {
@@ -322,7 +325,8 @@ public sealed class ExchangeStarter(
 
         foreach (var factor in _factors.Where(factor => factor.IsLoosened))
         {
-            yield return $"  - perps.lossRate.{factor.Name}.p95 < 5 %  # ASSUMED: a share of its open interest";
+            yield return new StarterLimit(
+                $"perps.lossRate.{factor.Name}.p95", "< 5 %", "ASSUMED: a share of its open interest").Line;
         }
     }
 }

@@ -111,7 +111,7 @@ public sealed class CoupledSystem
             foreach (var lender in material.Where(_ => !depths.ContainsKey(market)).Select(lender => lender.Member))
             {
                 yield return $"{lender.Name} needs a venue for {market} on {lender.Chain}{elsewhere}; add one, or "
-                    + $"give --depth {market}=AMOUNT";
+                    + $"give {ShellCommand.Option("--depth", market, "AMOUNT")}";
             }
         }
     }
@@ -192,8 +192,9 @@ public sealed class CoupledSystem
         {
             if (Assets.FindSuspected(symbol) is { } market && FindBridge(market) is { } bridge)
             {
-                yield return $"{bridge.Name} backs {bridge.Asset}, but {lender.Name} lists {symbol}; give --follows "
-                    + $"{symbol}={bridge.Asset} if it fails with the bridge, or else --follows {symbol}={symbol}";
+                yield return $"{bridge.Name} backs {bridge.Asset}, but {lender.Name} lists {symbol}; give "
+                    + $"{ShellCommand.Option("--follows", symbol, bridge.Asset!)} if it fails with the bridge, or else "
+                    + ShellCommand.Option("--follows", symbol, symbol);
             }
         }
     }
@@ -235,7 +236,8 @@ public sealed class CoupledSystem
             if (FindBridge(market) is { } bridge)
             {
                 yield return $"{venue.Name} pays in {venue.QuoteAsset}, which {bridge.Name} backs, so attackers could "
-                    + $"not sell there; register or import it with --quote {venue.Asset}, or leave it out";
+                    + $"not sell there; register or import it with --quote {ShellCommand.Quote(venue.Asset!)}, or "
+                    + "leave it out";
             }
             else if (market != BookAsset.DollarFactor && !Markets.Contains(market) && !FactorNames.IsDollar(market))
             {

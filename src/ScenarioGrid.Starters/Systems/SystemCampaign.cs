@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Starters.Lending;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Systems;

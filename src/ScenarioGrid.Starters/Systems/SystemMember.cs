@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 
@@ -60,7 +61,7 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     /// </summary>
     internal string Format(params IEnumerable<string?> entries)
     {
-        var source = RegisteredName is null ? null : $"from: {StarterYaml.Quote(RegisteredName)}";
+        var source = RegisteredName is null ? null : $"from: {YamlText.Quote(RegisteredName)}";
         string?[] all = [source, $"chain: {Chain}", .. entries];
         return $"{Name}: {StarterYaml.FlowMap(all.OfType<string>())}";
     }

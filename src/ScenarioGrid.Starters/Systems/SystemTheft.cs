@@ -3,6 +3,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Starters.Lending;
+using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Systems;

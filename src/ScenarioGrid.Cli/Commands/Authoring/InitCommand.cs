@@ -11,7 +11,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Models.Formulas.Options;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Runs;
 using ScenarioGrid.Starters.Bridges;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Options;

@@ -142,7 +142,8 @@ internal static class ModelCheckCommand
                 + "which replay.actions does not list");
         }
 
-        terminal.WriteMessage($"simulate the counterexample to {violated.Name} with: scenariogrid run {replayFile}");
+        terminal.WriteMessage($"simulate the counterexample to {violated.Name} with: "
+            + ShellCommand.Format(["run", replayFile]));
     }
 
     private static void ShowProgress(Terminal terminal, ExplorationProgress progress, Stopwatch clock)

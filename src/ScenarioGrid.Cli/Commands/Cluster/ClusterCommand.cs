@@ -6,9 +6,9 @@ using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Local;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Hosting.Settings;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Results;
@@ -164,7 +165,7 @@ internal sealed class ImportSubcommand
                 $"the data is complete, but the campaign must be changed before it can run:\n{e.FormatWithSource()}");
         }
 
-        Terminal.WriteError($"next: review the values marked ASSUMED, then: scenariogrid run {campaign}");
+        Terminal.WriteError($"next: review the values marked ASSUMED, then: {ShellCommand.Format(["run", campaign])}");
         if (files.ContainsKey("positions.csv"))
         {
             var modes = files.ContainsKey("modes.csv") ? " --modes modes.csv" : "";

@@ -10,7 +10,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -211,7 +210,7 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
         foreach (var axis in campaign.Sweep.Axes.Where(axis => axis.IsSwept && IsReplaced(axis)))
         {
             Terminal.WriteError($"warning: --set {axis.Name}: SWEPT: the sweep replaces this value; "
-                + $"select levels with --cells {axis.Name}=VALUE, "
+                + $"select levels with {ShellCommand.Option("--cells", axis.Name, "VALUE")}, "
                 + $"or replace them with --set sweep.{axis.Name}=[VALUE]");
         }
 

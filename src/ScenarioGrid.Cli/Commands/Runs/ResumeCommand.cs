@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Runs;
 
@@ -51,7 +52,7 @@ internal static class ResumeCommand
             {
                 terminal.WriteMessage(
                     $"{folder.Id} was fetched from {cluster}; the missing configurations are computed on this machine; "
-                    + $"to fetch them instead: scenariogrid show {folder.Id} --cluster {cluster}");
+                    + $"to fetch them instead: scenariogrid show {folder.Id} --cluster {ShellCommand.Quote(cluster)}");
             }
 
             folder.Resume(DateTime.UtcNow);

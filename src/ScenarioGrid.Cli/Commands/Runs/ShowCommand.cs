@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Runs;
 
@@ -77,7 +78,8 @@ internal static class ShowCommand
             _ when RunFolder.IsLocked(run.Folder) => $"{id} is running: {count} so far",
             { State: "cancelled" } => $"{id} was cancelled with {count}",
             { Cluster: { } cluster } =>
-                $"{id} is not finished: {count} fetched; fetch more with: scenariogrid show {id} --cluster {cluster}",
+                $"{id} is not finished: {count} fetched; fetch more with: "
+                + ShellCommand.Format(["show", id, "--cluster", cluster]),
             _ when !RunCompatibility.HasSameCode(run.Manifest.Engine, run.Catalog) =>
                 $"{id} is not finished: {count}; run it again with: {ShellCommand.Format(["run", file])}",
             _ => $"{id} is not finished: {count}; continue with: {RunHints.FormatResumeCommand(run)}",

@@ -68,7 +68,7 @@ public sealed record BookAddition(string Name, bool IsMode, IReadOnlyList<Stated
 
     private static string ReadFactor(StatedTerm follows, PositionBook book)
     {
-        follows.Require(IsValidName(follows.Value),
+        follows.Require(SafeName.IsSymbol(follows.Value),
             $"write a price factor such as ETH, the asset's own name, or {BookAsset.DollarFactor} for a stablecoin");
         var factors = book.Assets.Select(asset => asset.Factor).Append(BookAsset.DollarFactor);
         return factors.FirstOrDefault(factor => factor.Equals(follows.Value, StringComparison.OrdinalIgnoreCase))
@@ -81,9 +81,6 @@ public sealed record BookAddition(string Name, bool IsMode, IReadOnlyList<Stated
         term.Require(oracle is not null, $"write {OracleText.Choices}");
         return oracle.Value;
     }
-
-    private static bool IsValidName(string name) =>
-        name.Length is > 0 and <= BookCells.MaxNameLength && !name.Any(char.IsControl);
 
     private PositionBook AddMode(PositionBook book)
     {
@@ -141,7 +138,7 @@ public sealed record BookAddition(string Name, bool IsMode, IReadOnlyList<Stated
 
     private void CheckName(List<string> taken, int maxCount)
     {
-        Require(IsValidName(Name), $"its name must have 1 to {BookCells.MaxNameLength} printable characters");
+        Require(SafeName.IsSymbol(Name), $"its name must have 1 to {BookCells.MaxNameLength} printable characters");
         Require(taken.Count < maxCount, $"a book can have at most {maxCount} {Noun}s");
         var same = taken.Find(name => name.Equals(Name, StringComparison.OrdinalIgnoreCase));
         Require(same is null, $"the book already has {Diagnostic.Quote(same ?? "")}; change that, or use another name");

@@ -1,3 +1,6 @@
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+
 namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>The user's description of a file whose headers are not the standard ones.</summary>
@@ -17,5 +20,7 @@ public sealed record ColumnNames
 
     /// <summary>Returns the option with which the user names the header of a column of the positions.</summary>
     internal string Format(string name, string header) =>
-        IsFromCommandLine ? $"--column {name}={header}" : $"'columns: {{{name}: {header}}}'";
+        IsFromCommandLine
+            ? ShellCommand.Option("--column", name, header)
+            : $"'columns: {{{name}: {YamlText.Quote(header)}}}'";
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Engine.Inputs.Positions;
@@ -6,7 +7,7 @@ namespace ScenarioGrid.Engine.Inputs.Positions;
 internal static class BookCells
 {
     /// <summary>The maximum length of the name of an account, an asset or a price factor.</summary>
-    public const int MaxNameLength = 128;
+    public const int MaxNameLength = SafeName.MaxSymbolLength;
 
     /// <summary>Returns a name that is safe to print, or reports an error and returns null.</summary>
     public static string? ReadName(this ColumnFile file, FileColumn column)

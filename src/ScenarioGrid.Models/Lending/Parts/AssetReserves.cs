@@ -22,7 +22,10 @@ internal sealed class AssetReserves(
     ReserveList list, ReserveSetup[] setups, LoanPool pool, Caps caps, Lane<Fraction> frozen) : Part
 {
     /// <summary>The measures of the reserves in <see cref="Material"/>.</summary>
-    public PartMap<ReserveMeasures> Measures { get; } = new(list.GetKeys(list.Material), _ => new ReserveMeasures());
+    public PartMap<ReserveMeasures> Measures { get; } = new(list.GetKeys(list.Material), _ => new ReserveMeasures())
+    {
+        Labels = [.. list.Material.Select(asset => list.Configured.All[asset].Asset.Name)],
+    };
 
     /// <summary>Amount that each reserve holds.</summary>
     public Lane<Usd> AssetCash { get; } = Lane.State<Usd>(0, setups.Length);

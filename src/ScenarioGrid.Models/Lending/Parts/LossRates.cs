@@ -37,7 +37,11 @@ internal sealed class LossRates : Part
         _scanned = new Vec[2 * _assets];
         _valued = new Vec[2 * _assets];
         _ratePerDollar = Array.ConvertAll(SumInitialLoans(book), loans => loans > 0 ? 1 / loans : 0);
-        Measures = new(book.Reserves.Configured.Book.GetMeasureKeys(), _ => new AssetLossRate());
+        var listed = book.Reserves.Configured.Book;
+        Measures = new(listed.GetMeasureKeys(), _ => new AssetLossRate())
+        {
+            Labels = [.. listed.Assets.Select(asset => asset.Name)],
+        };
         RecordedRate = Lane.State<Fraction>(0, 2 * _assets);
         UnsecuredRate = Lane.State<Fraction>(0, 2 * _assets);
         SeizedDebt = Lane.State<Usd>(0, _assets);

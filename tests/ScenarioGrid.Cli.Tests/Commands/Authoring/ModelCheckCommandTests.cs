@@ -41,8 +41,9 @@ public class ModelCheckCommandTests
         using var folder = new TempFolder();
         var model = Repository.Path("examples", "model-checking", "lending.yaml");
 
-        var ended = await ConsoleRun.RunAsync("model-check", model, "--replay", folder["out.yaml"]);
+        var ended = await ConsoleRun.RunAsync("model-check", model, "--replay", folder["my replay.yaml"]);
 
+        Assert.Contains($"scenariogrid run '{folder["my replay.yaml"]}'", ended.Error, StringComparison.Ordinal);
         Assert.Matches(@"ignores the constants .*\bG=", ended.Expect(ExitCode.LimitViolated).Error);
         Assert.Matches("ignores the actions (?!.*price-falls)", ended.Error);
     }

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Runs;
 

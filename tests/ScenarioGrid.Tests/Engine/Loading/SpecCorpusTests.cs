@@ -1,6 +1,8 @@
 using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Engine.Yaml;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
@@ -26,10 +28,22 @@ public class SpecCorpusTests
     {
         var problems = new DiagnosticBag();
         var root = SpecReader.Read(name + ".yaml", Corpus.Bytes(name), problems);
-        var isRejected = RejectedByParser.Contains(name[..3]) || name == "B16-id-chars";
+        var isRejected = RejectedByParser.Contains(name[..3]);
 
         Assert.Equal(isRejected ? Corpus.Expected(name) : [], problems.Sorted().Select(p => p.ToString()));
         Assert.True(isRejected || root is SpecMap, "the file should parse, because its error is found in binding");
+    }
+
+    [Fact]
+    public void A_look_alike_character_in_the_name_of_an_instance_is_rejected_in_binding()
+    {
+        const string Name = "B16-id-chars";
+        var problems = new DiagnosticBag();
+
+        var source = CampaignSource.Open(Name + ".yaml", Corpus.Bytes(Name), BuiltInComponents.Catalog, problems);
+        source?.Bind([], problems);
+
+        Assert.Contains(Assert.Single(Corpus.Expected(Name)), problems.Sorted().Select(p => p.ToString()));
     }
 
     [Theory]

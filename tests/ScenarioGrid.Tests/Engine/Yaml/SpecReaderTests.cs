@@ -80,8 +80,6 @@ public class SpecReaderTests
     [InlineData("a: 1\nb: 2\na: 3", "f:3:1: DUPLICATE_KEY: 'a' is already set at line 1")]
     [InlineData("a: 1\n'a': 3", "f:2:1: DUPLICATE_KEY: 'a' is already set at line 1")]
     [InlineData("{x: {a: 1, b: 2, b: 3}}", "f:1:18: DUPLICATE_KEY: 'b' is already set at line 1")]
-    [InlineData("v\u0430ult: 1", "f:1:1: ID_CHARS: 'v\u0430ult' contains the non-ASCII character U+0430")]
-    [InlineData("a\U0001F600: 1", "f:1:1: ID_CHARS: 'a\U0001F600' contains the non-ASCII character U+1F600")]
     [InlineData("\"a\\tb\": 1", "f:1:1: ID_CHARS: 'a\\u0009b' contains the control character U+0009")]
     [InlineData("a: \"x\\0\"", "f:1:4: CONTROL_CHAR: character U+0000 is not allowed")]
     [InlineData("a: 1\n\u0085b: 2", "f:2:1: CONTROL_CHAR: character U+0085 is not allowed")]
@@ -138,7 +136,6 @@ public class SpecReaderTests
         var (root, problems) = TestYaml.Read("vol: 1\nvol: 2\ngas: !x 3\n\u00e9: 4\n<<: {}\nfee: 5\n");
         Assert.Equal(
             "f:2:1: DUPLICATE_KEY: 'vol' is already set at line 1\nf:3:6: YAML_TAG: tags are not accepted\n"
-            + "f:4:1: ID_CHARS: '\u00e9' contains the non-ASCII character U+00E9\n"
             + "f:5:1: YAML_MERGE: merge keys are not accepted",
             problems);
         Assert.Equal("{vol: '1', gas: '3', \u00e9: '4', fee: '5'}", TestYaml.Show(root));
@@ -167,6 +164,26 @@ public class SpecReaderTests
 
         Assert.StartsWith(isCause ? "f:2:" : "f:", problems, StringComparison.Ordinal);
         Assert.Equal(isCause, problems.Contains("colon", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Random_names_are_read_back_unchanged_as_keys_and_values()
+    {
+        var name = Gen.String[Gen.Char["aZ09 .-+_/:#,'\"\\{}[]&*!|>%@`?=<~\u20ae\u00e9"], 1, 8];
+        var random = new PCG(stream: 1, seed: 116);
+        for (var sample = 0; sample < 1000; sample++)
+        {
+            var text = name.Generate(random, null, out _);
+            var quoted = YamlText.Quote(text);
+
+            var (root, problems) = TestYaml.Read($"{quoted}: {{{quoted}: [{quoted}]}}");
+
+            Assert.Equal("", problems);
+            var outer = Assert.Single(((SpecMap)root!).Entries);
+            var inner = Assert.Single(((SpecMap)outer.Value).Entries);
+            var item = (SpecScalar)Assert.Single(((SpecList)inner.Value).Items);
+            Assert.Equal([text, text, text], [outer.Key, inner.Key, item.Text]);
+        }
     }
 
     [Fact]

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Runs;
+namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>The formatting of commands that can be pasted into a POSIX shell, or into PowerShell on Windows.</summary>
 public static class ShellCommand
@@ -9,6 +9,9 @@ public static class ShellCommand
     /// <summary>Returns a <c>scenariogrid</c> command for one kind of shell.</summary>
     public static string Format(IEnumerable<string> arguments, bool isPowerShell) =>
         string.Join(' ', arguments.Select(argument => Quote(argument, isPowerShell)).Prepend("scenariogrid"));
+
+    /// <summary>Returns an option whose argument has the form NAME=VALUE, such as <c>--depth WETH=5M</c>.</summary>
+    public static string Option(string option, string name, string value) => $"{option} {Quote($"{name}={value}")}";
 
     /// <summary>Quotes one argument for the shell of this platform, if it needs that.</summary>
     public static string Quote(string argument) => Quote(argument, OperatingSystem.IsWindows());
