@@ -1,5 +1,10 @@
 using ScenarioGrid.Bench.Commands;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Models;
 
 return args switch
 {
@@ -15,6 +20,10 @@ return args switch
     ["critical-path", var file, .. var workers] =>
         CriticalPath.Run(file, workers is [] ? [1, 64] : Array.ConvertAll(workers, int.Parse)),
     ["search", var folder] => SearchCheck.Run(folder),
+    ["first-pass", var file, .. var overrides] => FirstPass.Run(Load(file, overrides)),
+    ["evaluate", var file, .. var overrides] => FirstPass.Serve(Load(file, overrides)),
+    ["configurations", var file, var count, .. var overrides] =>
+        ConfigurationCost.Run(Load(file, overrides), int.Parse(count)),
     ["book", .. var rest] => BookImport.Run(
         ReferenceRun.GetIntOption(rest, "--accounts", 500_000), ReferenceRun.GetIntOption(rest, "--rows", 128)),
     ["accounts", var folder, .. var rest] =>
@@ -24,6 +33,14 @@ return args switch
     ["kernels", .. var rest] => KernelBenchmarks.Run(rest),
     _ => Usage(),
 };
+
+static Campaign Load(string file, string[] overrides)
+{
+    var problems = new DiagnosticBag();
+    var root = (SpecMap)SpecReader.Read(file, File.ReadAllBytes(file), problems)!;
+    return CampaignOverrides.Read(file, root, overrides, BuiltInComponents.Catalog, problems)
+        ?? throw new InvalidOperationException(problems.ToString());
+}
 
 static int Usage()
 {
@@ -37,6 +54,9 @@ static int Usage()
                                                                                           test recommendations
                bench critical-path FILE [WORKERS...]                                      bound the speed-up
                bench search RUN_FOLDER                                                    compare search with full run
+               bench first-pass FILE [KEY=VALUE...]                                       count evaluations to a pass
+               bench evaluate FILE [KEY=VALUE...]                                         serve optuna_search.py
+               bench configurations FILE COUNT [KEY=VALUE...]                             time one configuration
                bench book [--accounts N] [--rows N]                                       load and reduce a book
                bench accounts FOLDER [--accounts N]                                       time an options exchange
                bench rule                                                                 compare a rule with C#

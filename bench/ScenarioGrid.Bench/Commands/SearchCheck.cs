@@ -3,11 +3,9 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Bench.Search;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Models;
 using ScenarioGrid.Runs;
 
@@ -25,7 +23,7 @@ internal static class SearchCheck
         var campaign = folder.Campaign;
         var known = folder.Read().ToDictionary(r => r.Cell);
         var all = known.Values.Sum(CountPaths);
-        var rough = WithScreeningPaths(campaign);
+        var rough = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
         var steps = 0L;
         var fullRuns = 0;
         var found = new AdaptiveSearch(campaign, (cells, isRough, reason) =>
@@ -48,17 +46,6 @@ internal static class SearchCheck
             $"it chose cell {searchChoice} (full sweep: {gridChoice}), {coverage:0.0 %} of the hypervolume");
         Console.WriteLine($"{campaign.Name}: {known.Count} cells; {work}; {quality}");
         return searchChoice == gridChoice ? 0 : 1;
-    }
-
-    private static Campaign WithScreeningPaths(Campaign campaign)
-    {
-        var problems = new DiagnosticBag();
-        var root = (SpecMap)SpecReader.Read(
-            campaign.Name, System.Text.Encoding.UTF8.GetBytes(campaign.Text), problems)!;
-        return CampaignOverrides.Read(campaign.Name, root,
-            [FormattableString.Invariant($"paths={AdaptiveSearch.GetScreeningPaths(campaign)}")],
-            BuiltInComponents.Catalog,
-            problems)!;
     }
 
     private static CellResult[] Compute(Campaign campaign, IReadOnlyList<long> cells)

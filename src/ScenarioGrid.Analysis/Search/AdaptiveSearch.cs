@@ -21,13 +21,12 @@ internal delegate Task<IReadOnlyList<CellResult>> CellRun(
 /// </summary>
 /// <remarks>
 /// <para>
-/// The grid is a sweep of all combinations of levels, which are the values to try for each parameter. To screen a cell
-/// is to run it with a fraction of the paths.
+/// A <see cref="GuidedSearch"/> first looks for a cell that meets the limits, and then for a better one.
 /// </para>
 /// <para>
-/// The search first screens a few levels of every parameter with few paths. It then screens the neighbours of promising
-/// cells, with a shrinking step size, until there are no new neighbours. Finally it runs the promising cells and all
-/// neighbours of the recommendation with the full number of paths, until the recommendation is stable.
+/// The search then screens cells, which is to run them with a fraction of the paths: a coarse design, and the
+/// neighbours of promising cells with a shrinking step size. Finally it runs the promising cells and all neighbours of
+/// the recommendation with the full number of paths, until the recommendation is stable.
 /// </para>
 /// <para>
 /// The promising cells are those that the <see cref="DecisionRule"/> would choose if every cell that may pass did pass,
@@ -45,7 +44,16 @@ internal delegate Task<IReadOnlyList<CellResult>> CellRun(
 internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
 {
     /// <summary>Largest grid that is run exhaustively, because a search would save little.</summary>
-    private const int MaxExhaustiveCells = 500;
+    public const int MaxExhaustiveCells = 500;
+
+    /// <summary>Largest number of cells in a round. More are divided into several rounds.</summary>
+    public const int MaxRoundCells = 1000;
+
+    /// <summary>Largest number of cells that are screened, and also of those that are run with all paths.</summary>
+    private const int MaxCells = 20_000;
+
+    /// <summary>Largest number of consecutive rounds that the model guides.</summary>
+    private const int MaxGuidedRounds = 50;
 
     /// <summary>Factor by which a screening run reduces the number of paths.</summary>
     private const int ScreeningDivisor = 8;
@@ -53,10 +61,10 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <summary>Minimum number of paths in a screening run.</summary>
     private const int MinScreeningPaths = 8;
 
-    /// <summary>Target size of the first, coarse sample of the grid, as a share of all cells.</summary>
+    /// <summary>Size of the coarse design while no cell meets the limits, as a share of all cells.</summary>
     private const double CoarseShare = 0.03;
 
-    /// <summary>Smallest target size of the coarse sample, in cells.</summary>
+    /// <summary>Size of the coarse design otherwise, and its smallest size.</summary>
     private const int MinCoarseCells = 64;
 
     /// <summary>
@@ -65,7 +73,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     private const double NearTolerance = 0.03;
 
     /// <summary>Maximum number of such nearly equal cells. The closest are taken first.</summary>
-    private const int MaxNearCells = 100;
+    private const int MaxNearCells = 25;
 
     /// <summary>The side of a box in <see cref="ThinFrontier"/>, as a share of an objective's range.</summary>
     private const double BoxSize = 0.07;
@@ -78,6 +86,14 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// Lets attackers challenge the recommendation among the results so far. It is null if there are no tactics.
     /// </summary>
     public Func<IReadOnlyList<CellResult>, Task<DecisionState>>? Challenge { get; init; }
+
+    /// <summary>The seed that determines which cells are drawn. It does not affect their results.</summary>
+    public ulong Seed { get; init; } = campaign.Seed;
+
+    private SearchSpace Space => field ??= SearchSpace.Create(_grid, Seed);
+
+    /// <summary>The size of the coarse design while no cell meets the limits.</summary>
+    private int WideCoarseCells => (int)Math.Clamp(CoarseShare * _grid.SweptCount, MinCoarseCells, MaxRoundCells);
 
     private DecisionRule Rule => field ??= DecisionRule.Create(campaign, _grid);
 
@@ -92,7 +108,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <returns>The results of all cells that were run with the full number of paths, in cell order.</returns>
     public async Task<IReadOnlyCollection<CellResult>> RunAsync()
     {
-        if (_grid.Count <= MaxExhaustiveCells)
+        if (_grid.SweptCount <= MaxExhaustiveCells)
         {
             var allCells = Enumerable.Range(0, (int)_grid.Count).Select(cell => (long)cell);
             await RunMissingAsync(allCells, isScreening: false, SearchPhase.WholeGrid);
@@ -106,36 +122,16 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
             requiredCells.Add(current);
         }
 
-        var levels = GetCoarseLevels();
-        var coarseCells = GetCoarseCells(levels).Concat(requiredCells).Concat(GetSingleChanges(levels));
-        await RunMissingAsync(coarseCells, isScreening: true, SearchPhase.CoarseDesign);
+        var guide = new GuidedSearch(campaign, _grid, Space);
+        await RunMissingAsync(requiredCells.Concat(guide.Begin()), isScreening: false, SearchPhase.FirstSample);
+        await FollowAsync(guide);
+        await ScreenAsync(guide.HasPass ? MinCoarseCells : WideCoarseCells);
+        await RunMissingAsync(FindPromising(_screened), isScreening: false, SearchPhase.Finalists);
 
-        // A stride is the number of levels between two neighbours. It starts at the spacing of the coarse sample.
-        int[] strides =
-            [.. _grid.Axes.Select((axis, a) => (axis.Levels + levels[a] - 2) / Math.Max(1, levels[a] - 1))];
-        do
-        {
-            strides = [.. strides.Select(s => Math.Max(1, (s + 1) / 2))];
-            bool foundNewCells;
-            do
-            {
-                var neighbours = FindPromising(_screened).SelectMany(cell => GetNeighbours(cell, strides));
-                foundNewCells = await RunMissingAsync(neighbours, isScreening: true, SearchPhase.PromisingNeighbours);
-            }
-            while (foundNewCells);
-        }
-        while (strides.Any(s => s > 1));
-
-        var finalists = FindPromising(_screened).Concat(requiredCells);
-        await RunMissingAsync(finalists, isScreening: false, SearchPhase.Finalists);
-        while (await RunMissingAsync(
-            FindRecommendationNeighbours(Frontier.Recommend(campaign, _grid, _full.Values)), isScreening: false,
-            SearchPhase.RecommendationNeighbours))
-        {
-            // The new results can change the recommendation, whose neighbours are then run too.
-        }
-
-        while (Challenge is not null && await RunAlternativesAsync(await Challenge([.. _full.Values]), levels))
+        // The model goes on only if the finalists are better than the cells that it has found.
+        await FollowAsync(guide);
+        await SettleAsync();
+        while (Challenge is not null && await RunAlternativesAsync(await Challenge([.. _full.Values])))
         {
             // The new cells face the tactics found so far, and a new choice gets a search of its own.
         }
@@ -143,11 +139,60 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         return _full.Values;
     }
 
+    private async Task FollowAsync(GuidedSearch guide)
+    {
+        var rounds = 0;
+        while (rounds < MaxGuidedRounds
+            && await RunMissingAsync(guide.ChooseRound(_full.Values), isScreening: false, SearchPhase.Guided))
+        {
+            rounds++;
+        }
+    }
+
+    /// <summary>Screens a coarse design, and then the neighbours of the promising cells.</summary>
+    private async Task ScreenAsync(int coarseCells)
+    {
+        // Cells are compared on the same paths, so the promising ones so far are screened too.
+        var singleChanges = campaign.Current is { } current ? Space.GetDistantNeighbours(current) : [];
+        long[] first = [.. FindPromising(_full), .. singleChanges, .. Space.GetCoarseCells(coarseCells)];
+        await RunMissingAsync(first, isScreening: true, SearchPhase.CoarseDesign);
+
+        // A stride is the number of levels between two neighbours. It starts at a quarter of the range.
+        var mostLevels = _grid.Axes.Max(axis => axis.Levels);
+        for (var parts = 4; parts < 2 * Math.Max(mostLevels, 4); parts *= 2)
+        {
+            IEnumerable<long> GetNeighbours(long cell) => Space.GetNeighbours(cell, levels => (levels - 1) / parts + 1);
+            while (await RunMissingAsync(
+                FindPromising(_screened).SelectMany(GetNeighbours), isScreening: true, SearchPhase.PromisingNeighbours))
+            {
+                // The new results can make other cells promising.
+            }
+        }
+    }
+
+    /// <summary>Runs the neighbours of the recommendation until it is stable.</summary>
+    private async Task SettleAsync()
+    {
+        const int RoundsOfSingleSteps = 3;
+        for (var round = 0; ; round++)
+        {
+            // A recommendation that keeps moving has far to go, so it also tries longer steps.
+            var frontier = Frontier.Recommend(campaign, _grid, _full.Values);
+            var distant = round >= RoundsOfSingleSteps && frontier.Recommendation is { } recommendation
+                ? Space.GetDistantNeighbours(recommendation.Cell.Index)
+                : [];
+            var cells = FindRecommendationNeighbours(frontier).Concat(distant);
+            if (!await RunMissingAsync(cells, isScreening: false, SearchPhase.RecommendationNeighbours))
+            {
+                return;
+            }
+        }
+    }
+
     /// <summary>Runs the cells that may replace or improve a recommendation that the challenge has changed.</summary>
     /// <param name="state">The results with the evidence of the challenge.</param>
-    /// <param name="levels">The number of levels of each axis in the coarse design.</param>
     /// <returns>True if any cell was run.</returns>
-    private async Task<bool> RunAlternativesAsync(DecisionState state, int[] levels)
+    private async Task<bool> RunAlternativesAsync(DecisionState state)
     {
         var unchallenged = Frontier.Recommend(campaign, _grid, _full.Values).Recommendation?.Cell;
         if (state.Frontier.Recommendation is not { Cell: var choice } recommendation
@@ -159,7 +204,7 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
 
         var broken = state.Evidence.TacticSearches.Where(search => search.Best is { Verdict: not Verdict.Pass });
         var nearby = broken.Select(search => search.Cell).Append(choice.Index).Distinct()
-            .SelectMany(cell => GetDistantNeighbours(_grid.Nearest(cell)))
+            .SelectMany(Space.GetDistantNeighbours)
             .Concat(FindRecommendationNeighbours(state.Frontier));
         if (await RunMissingAsync(nearby, isScreening: false, SearchPhase.Alternatives))
         {
@@ -170,21 +215,9 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         var excluded = state.Evidence.ExcludedAttacks;
         var screened = Frontier.Recommend(campaign, _grid, _screened.Values).Cells;
         var failed = screened.Where(cell => cell.Verdict == Verdict.Fail && excluded.Count == 0);
-        var coarse = GetCoarseCells(levels).Except(failed.Select(cell => cell.Index));
+        var coarse = Space.GetCoarseCells(WideCoarseCells).Except(failed.Select(cell => cell.Index));
         return !recommendation.Cell.MeetsLimits
             && await RunMissingAsync(coarse, isScreening: false, SearchPhase.Alternatives);
-    }
-
-    /// <summary>Returns the cells in which one parameter is moved by 1, 2, 4 or more levels, up to its ends.</summary>
-    private IEnumerable<long> GetDistantNeighbours(long cell)
-    {
-        for (var stride = 1; stride < 2 * _grid.Axes.Max(axis => axis.Levels); stride *= 2)
-        {
-            foreach (var neighbour in GetNeighbours(cell, [.. Enumerable.Repeat(stride, _grid.Axes.Count)]))
-            {
-                yield return neighbour;
-            }
-        }
     }
 
     /// <summary>Runs those of the cells that have no result yet.</summary>
@@ -192,19 +225,17 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     private async Task<bool> RunMissingAsync(IEnumerable<long> cells, bool isScreening, SearchPhase phase)
     {
         var results = isScreening ? _screened : _full;
-        long[] missing = [.. cells.Distinct().Where(c => !results.ContainsKey(c)).Order()];
-        foreach (var result in missing.Length == 0 ? [] : await run(missing, isScreening, phase))
+        long[] missing = [.. cells.Distinct().Where(c => !results.ContainsKey(c)).Take(MaxCells - results.Count)];
+        foreach (var round in missing.Order().Chunk(MaxRoundCells))
         {
-            results[result.Cell] = result;
+            foreach (var result in await run(round, isScreening, phase))
+            {
+                results[result.Cell] = result;
+            }
         }
 
         return missing.Length > 0;
     }
-
-    /// <summary>Returns a coarse sample of the cells that change only one of the current settings.</summary>
-    private IEnumerable<long> GetSingleChanges(int[] levels) => campaign.Current is { } current
-        ? GetNeighbours(_grid.Nearest(current), (axis, _) => SpreadLevels(_grid.Axes[axis], levels[axis]))
-        : [];
 
     /// <summary>
     /// Returns the cells that the rule's choices are compared with. Each has one parameter moved by one level or reset
@@ -217,21 +248,10 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
             return [];
         }
 
-        int[] strides = [.. _grid.Axes.Select(_ => 1)];
+        IEnumerable<long> Revert(long cell) =>
+            campaign.Current is { } current ? Space.GetReversions(cell, current) : [];
         return FindLeaders(frontier, cell => cell.MeetsLimits).Append(recommendation.Cell)
-            .SelectMany(cell => GetNeighbours(cell.Index, strides).Concat(GetReversions(cell.Index)));
-    }
-
-    /// <summary>Returns the cells in which one parameter of a cell is reset to its current value.</summary>
-    private IEnumerable<long> GetReversions(long cell)
-    {
-        if (campaign.Current is not { } current)
-        {
-            return [];
-        }
-
-        var currentSettings = _grid.Settings(current);
-        return GetNeighbours(cell, (axis, _) => [_grid.Axes[axis].Nearest(currentSettings[axis])]);
+            .SelectMany(cell => Space.GetNeighbours(cell.Index, _ => 1).Concat(Revert(cell.Index)));
     }
 
     /// <summary>
@@ -271,6 +291,12 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
     /// <summary>Returns the most robust cells whose goal is nearly the best, with the smallest changes first.</summary>
     private IEnumerable<EvaluatedCell> FindNearlyBest(EvaluatedCell[] viable)
     {
+        if (Rule is { Goal.PrimaryObjective: null, CurrentSettings: null })
+        {
+            // All cells are equally good.
+            return [];
+        }
+
         var costs = viable.Select(Rule.Goal.GetCost).Where(double.IsFinite).DefaultIfEmpty().ToList();
         var robust = CellRanking.GetMostRobust(viable);
         var highest = robust.Select(Rule.Goal.GetCost).DefaultIfEmpty().Min()
@@ -280,9 +306,6 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
             .ThenBy(Rule.Goal.GetCost)
             .Take(MaxNearCells);
     }
-
-    private static IEnumerable<int> SpreadLevels(Axis axis, int count) =>
-        Enumerable.Range(0, count).Select(level => level * (axis.Levels - 1) / Math.Max(1, count - 1));
 
     /// <summary>
     /// Returns one non-dominated cell per box of the objective space, so that a few hundred cells represent a frontier
@@ -303,67 +326,5 @@ internal sealed class AdaptiveSearch(Campaign campaign, CellRun run)
         return Enumerable.Range(0, cells.Length).Where(i => kept[i])
             .GroupBy(i => string.Join(' ', rows[i].Select(v => (int)(v / BoxSize))))
             .Select(box => cells[box.MinBy(i => rows[i].Sum())]);
-    }
-
-    /// <summary>
-    /// Returns the number of levels of each axis in the coarse design. Both ends are always included, with as many
-    /// intermediate levels as the budget allows.
-    /// </summary>
-    private int[] GetCoarseLevels()
-    {
-        int[] levels = [.. _grid.Axes.Select(a => a.IsSwept ? a.Levels : 1)];
-        var budget = Math.Max(MinCoarseCells, CoarseShare * _grid.SweptCount);
-        while (levels.Aggregate(1.0, (n, l) => n * l) > budget && levels.Max() > 2)
-        {
-            levels[Array.IndexOf(levels, levels.Max())]--;
-        }
-
-        return levels;
-    }
-
-    private IEnumerable<long> GetCoarseCells(int[] levels)
-    {
-        if (!_grid.IsFullGrid)
-        {
-            return Enumerable.Range(0, (int)_grid.SweptCount).Select(c => (long)c);
-        }
-
-        IEnumerable<long> cells = [0];
-        foreach (var (axis, count) in _grid.Axes.Zip(levels))
-        {
-            int[] kept = [.. SpreadLevels(axis, count)];
-            cells = cells.SelectMany(c => kept.Select(l => c * axis.Levels + l));
-        }
-
-        return cells;
-    }
-
-    /// <summary>
-    /// Returns the cells that differ in one parameter. A numeric parameter moves by its stride in both directions, and
-    /// a categorical parameter takes each of its other levels.
-    /// </summary>
-    private IEnumerable<long> GetNeighbours(long cell, int[] strides) =>
-        GetNeighbours(cell, (a, level) => _grid.Axes[a] switch
-        {
-            { Unit: null, Levels: var count } => Enumerable.Range(0, count),
-            { Levels: var count } => [Math.Max(0, level - strides[a]), Math.Min(count - 1, level + strides[a])],
-        });
-
-    /// <summary>
-    /// Returns the cells that differ in one parameter, which takes the levels that the function returns.
-    /// </summary>
-    private IEnumerable<long> GetNeighbours(long cell, Func<int, int, IEnumerable<int>> getLevels)
-    {
-        var step = 1L;
-        for (var a = _grid.Axes.Count - 1; a >= 0 && _grid.IsFullGrid && cell < _grid.SweptCount; a--)
-        {
-            var level = _grid.Level(cell, a);
-            foreach (var other in getLevels(a, level).Where(l => l != level))
-            {
-                yield return cell + (other - level) * step;
-            }
-
-            step *= _grid.Axes[a].Levels;
-        }
     }
 }

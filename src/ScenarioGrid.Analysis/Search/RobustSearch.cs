@@ -23,6 +23,23 @@ public static class RobustSearch
 {
     private const int MaxAddedCases = 3;
 
+    /// <summary>The steps of one instance on one path that make a sweep long. They take about half a CPU minute.
+    /// </summary>
+    private const double LongSweepSteps = 1e8;
+
+    /// <summary>Returns true if a campaign has a sweep of decisions, and something to choose among them by.</summary>
+    public static bool AppliesTo(Campaign campaign) =>
+        (campaign.Limits.Count > 0 || campaign.Objectives.Any(objective => !objective.IsReportOnly))
+        && campaign is { VariesOnlyDecisions: true, Sweep: { Axes.Count: > 0, Only: null } };
+
+    /// <summary>Returns true if a sweep is long, and a search would evaluate only a part of it.</summary>
+    public static bool SavesTime(Campaign campaign)
+    {
+        var paths = (double)campaign.Sweep.Cells * campaign.Paths * campaign.NamedCases.Count;
+        return AppliesTo(campaign) && campaign.Sweep.Cells > AdaptiveSearch.MaxExhaustiveCells
+            && paths * campaign.Ticks * campaign.Instances.Count >= LongSweepSteps;
+    }
+
     /// <summary>Searches the sweep of a campaign for the configuration to recommend.</summary>
     /// <param name="campaign">A campaign with objectives or limits, and a sweep.</param>
     /// <param name="runRound">Runs the rounds of the search.</param>

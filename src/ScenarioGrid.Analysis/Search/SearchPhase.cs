@@ -6,6 +6,12 @@ public enum SearchPhase
     /// <summary>Every cell of a sweep that is small enough to evaluate completely.</summary>
     WholeGrid,
 
+    /// <summary>A few cells that are spread over the sweep, with the current configuration and the presets.</summary>
+    FirstSample,
+
+    /// <summary>The cells that a model of the results so far predicts to be best.</summary>
+    Guided,
+
     /// <summary>The cells that combine a few evenly spaced values of each swept parameter.</summary>
     CoarseDesign,
 

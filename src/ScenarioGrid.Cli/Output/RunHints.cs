@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Reporting.Formatting;
@@ -8,6 +10,23 @@ namespace ScenarioGrid.Cli.Output;
 /// <summary>The paths and commands with which a user continues after a run.</summary>
 internal static class RunHints
 {
+    /// <summary>The advice for a campaign of which <see cref="RobustSearch.SavesTime"/> is true.</summary>
+    public const string SearchAdvice = "'scenariogrid balance' evaluates only a small part of this sweep to find a "
+        + "recommendation, but gives no counts and may miss the best configuration";
+
+    /// <summary>The limits of a search that has evaluated only a part of its sweep.</summary>
+    public const string SearchCaveat = "a search gives no counts for the whole sweep, and may miss the best "
+        + "configuration or a pass; 'scenariogrid run' evaluates every configuration";
+
+    /// <summary>Suggests a search in place of a long sweep.</summary>
+    public static void SuggestSearch(Campaign campaign, Terminal terminal)
+    {
+        if (RobustSearch.SavesTime(campaign))
+        {
+            terminal.WriteMessage(SearchAdvice);
+        }
+    }
+
     /// <summary>Returns why a file of a run could not be written, and what to do about it.</summary>
     public static string DescribeWriteError(Exception error) =>
         error is FileInUseException ? error.Message : $"cannot write: {error.Message}; free some disk space";

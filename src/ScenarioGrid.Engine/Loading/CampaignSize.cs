@@ -51,7 +51,10 @@ public static class CampaignSize
         }
 
         root.TryGetNested("scenario.correlations", out var correlations);
-        var values = CountValues(root) - CountValues(instances) - CountValues(correlations);
+
+        // A search lists its cells under 'only', which must not make a valid file too large.
+        root.TryGetNested("sweep.only", out var only);
+        var values = CountValues(root) - CountValues(instances) - CountValues(correlations) - CountValues(only);
         return values <= MaxOtherValues || Reject(root, problems, $"the campaign has {values} values besides its "
             + $"instances and correlations, but the maximum is {MaxOtherValues}; use patterns such as pool-* and "
             + "ranges, or divide the campaign");

@@ -9,6 +9,8 @@ public static class SearchPhaseText
     public static string GetLabel(SearchPhase phase) => phase switch
     {
         SearchPhase.WholeGrid => "the whole grid",
+        SearchPhase.FirstSample => "a first sample",
+        SearchPhase.Guided => "the best by the results so far",
         SearchPhase.CoarseDesign => "a coarse design",
         SearchPhase.PromisingNeighbours => "neighbours of promising cells",
         SearchPhase.Finalists => "the frontier and the best cells",

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using ScenarioGrid.Analysis.Forecasting;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
@@ -91,6 +92,11 @@ internal static class PlanCommand
         terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(workers))} on {cores}");
         terminal.WriteItem("workers    ", DescribeUsefulWorkers(cost));
         terminal.WriteItem("left out   ", DescribeOmissions(campaign, cost));
+        if (RobustSearch.SavesTime(campaign))
+        {
+            terminal.WriteItem("faster     ", RunHints.SearchAdvice);
+        }
+
         Terminal.WriteLine();
     }
 

@@ -84,6 +84,11 @@ internal static class SubmitCommand
         var repeatNote = response.IsNew ? "" : ", already submitted";
         terminal.WriteMessage(FormattableString.Invariant($"{response.Campaign}: {response.Cells} configurations ")
             + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{repeatNote}"));
+        if (response.IsNew)
+        {
+            RunHints.SuggestSearch(campaign, terminal);
+        }
+
         if (isDetached && output == "json")
         {
             JsonOutput.Print(json =>

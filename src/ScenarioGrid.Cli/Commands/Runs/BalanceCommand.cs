@@ -25,8 +25,9 @@ internal static class BalanceCommand
         };
         var output = CommonOptions.Output();
         var command = new Command("balance", "Find the best configuration by adaptive search.\n\n"
-            + "Evaluates a coarse sample of the sweep, then refines around the most promising configurations. "
-            + "The run contains those that were evaluated. Only listed values are tried, "
+            + "Evaluates a few configurations at a time, where the results so far predict a pass or a better one. "
+            + "The run contains those that were evaluated, so it gives no counts for the whole sweep, and it may miss "
+            + "the best configuration. Only listed values are tried, "
             + "so sweep fine ranges, such as "
             + "{from: 1M USD, to: 100M USD, steps: 41, scale: log}.\n\n"
             + "Example: scenariogrid balance campaign.yaml" + ClusterOption.Help);
@@ -38,9 +39,8 @@ internal static class BalanceCommand
         {
             CommonOptions.CheckName(parsed.GetValue(id));
             var campaign = await input.ReadAsync(parsed, stop);
-            var hasCriteria = campaign.Limits.Count > 0 || campaign.Objectives.Any(o => !o.IsReportOnly);
             CommonOptions.Require(
-                hasCriteria && campaign is { VariesOnlyDecisions: true, Sweep: { Axes.Count: > 0, Only: null } },
+                RobustSearch.AppliesTo(campaign),
                 "a search needs objectives or limits, and a sweep of decision variables without 'only'");
             return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
             {
@@ -64,6 +64,11 @@ internal static class BalanceCommand
                 var cells = campaign.Sweep.Cells + campaign.Sweep.ExtraCells.Count;
                 var summary = FormattableString.Invariant(
                     $"{results.Count} of {cells} configurations, {work} path-ticks in {duration}");
+                if (results.Count < cells)
+                {
+                    terminal.WriteMessage(RunHints.SearchCaveat);
+                }
+
                 RunHints.PrintNextSteps(folder, summary, terminal);
                 return ExitCode.FromStatus(status);
             }, stop);

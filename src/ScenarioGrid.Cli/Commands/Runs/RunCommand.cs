@@ -66,6 +66,11 @@ internal static class RunCommand
         terminal.WriteMessage(FormattableString.Invariant(
             $"{folder.Id}: {Prose.Count(folder.Grid.Count, "configuration")} x {folder.Campaign.PathsText} paths x ")
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{resumeNote}"));
+        if (initialCells == 0)
+        {
+            RunHints.SuggestSearch(folder.Campaign, terminal);
+        }
+
         try
         {
             var sweep = new LocalSweep(folder, workers, progress.Show, earlier);

@@ -10,6 +10,8 @@ namespace ScenarioGrid.Cli.Tests.Commands.Runs;
 [Collection(SmallRun.Collection)]
 public class SearchCommandTests(SmallRun run)
 {
+    private static string Million => Repository.Path("bench", "bridge-million.yaml");
+
     [Fact]
     public async Task A_search_leaves_one_ordinary_run_and_no_temporary_files()
     {
@@ -19,6 +21,7 @@ public class SearchCommandTests(SmallRun run)
             .Expect(ExitCode.Ok);
 
         Assert.Contains("the whole grid: 12 configurations", ended.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain(RunHints.SearchCaveat, ended.Error, StringComparison.Ordinal);
         Assert.Equal([folder["found"]], Directory.GetDirectories(folder.Path));
         Assert.Contains("only: [", await File.ReadAllTextAsync(Path.Combine(folder["found"], "campaign.yaml")),
             StringComparison.Ordinal);
@@ -28,6 +31,36 @@ public class SearchCommandTests(SmallRun run)
         var found = await ReadRecommendationAsync(folder.Path, "found");
         var exhaustive = await ReadRecommendationAsync(run.Root, "done");
         Assert.Equal(exhaustive, found);
+    }
+
+    /// <summary>An independent model of the bridge passes 87 configurations, all within these bounds.</summary>
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_search_finds_a_checked_pass_among_a_million_configurations()
+    {
+        using var folder = new TempFolder();
+
+        var ended = (await ConsoleRun.RunAsync("balance", Million, "--runs", folder.Path, "--id", "found"))
+            .Expect(ExitCode.Ok);
+
+        Assert.Contains(RunHints.SearchCaveat, ended.Error, StringComparison.Ordinal);
+        using var found = await RunFolder.OpenAsync(folder["found"], BuiltInComponents.Catalog);
+        var settings = StoredRun.Analyse(found).Frontier.Recommendation!.Cell.Settings;
+        Assert.Equal(2e6, settings[0]);
+        Assert.InRange(settings[1] * 86_400, 41.36e6, 50.01e6);
+        Assert.InRange(settings[2] / 60, 10, 16.4);
+        Assert.InRange(found.Count, 1, 200);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_plan_suggests_a_search_only_for_a_long_sweep()
+    {
+        var large = (await ConsoleRun.RunAsync("plan", Million)).Expect(ExitCode.Ok);
+        var small = (await ConsoleRun.RunAsync("plan", SmallRun.File)).Expect(ExitCode.Ok);
+
+        Assert.Contains("scenariogrid balance", large.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("scenariogrid balance", small.Out, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -266,7 +266,7 @@ public class AdaptiveSearchTests
     }
 
     /// <summary>Returns a result in which the objectives and limits have these exact values.</summary>
-    private static CellResult Result(Campaign campaign, long cell, params double[] values)
+    internal static CellResult Result(Campaign campaign, long cell, params double[] values)
     {
         var estimates = new Estimate[campaign.Measures.Count * campaign.Statistics.Count];
         foreach (var ((measure, statistic), value) in campaign.CriterionStatistics().Zip(values))

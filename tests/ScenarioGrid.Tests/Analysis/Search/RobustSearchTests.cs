@@ -24,7 +24,8 @@ public sealed class RobustSearchTests
 
         var found = await RobustSearch.RunAsync(campaign, (round, cells, phase) =>
         {
-            firstCells.AddRange(phase is SearchPhase.Finalists or SearchPhase.RecommendationNeighbours ? cells : []);
+            var isScreening = phase is SearchPhase.CoarseDesign or SearchPhase.PromisingNeighbours;
+            firstCells.AddRange(isScreening || phase == SearchPhase.Alternatives ? [] : cells);
             var results = CellRunner.Run(new ScenarioPlan(round.WithOnlyCells(cells)));
             return Task.FromResult<IReadOnlyList<CellResult>>([.. results.Zip(cells, (r, c) => r with { Cell = c })]);
         }, new ParallelOptions());
