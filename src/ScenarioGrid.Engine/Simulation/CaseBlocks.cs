@@ -1,6 +1,7 @@
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The same block of paths in every named case of a campaign. All cases advance together.</summary>
+/// <remarks>Traces and time series need this. A sweep uses <see cref="CaseTurns"/>, which is faster.</remarks>
 /// <param name="plan">The campaign's plan.</param>
 /// <param name="blocks">The block of each named case, in their order.</param>
 internal sealed class CaseBlocks(ScenarioPlan plan, ScenarioBlock[] blocks)
@@ -28,17 +29,6 @@ internal sealed class CaseBlocks(ScenarioPlan plan, ScenarioBlock[] blocks)
         int? casePaths = null) => Create(plan, instances, (own, ownInstances) => ScenarioFactory.StartBlock(
             own, settings, ownInstances, blockIndex, last?.All[own.NamedCase!.Value], casePaths));
 
-    /// <summary>Lets blocks that have just started skip the work that nothing reads.</summary>
-    /// <param name="isStressCase">True if only the objectives and limits are measured, whatever the plan says.</param>
-    public void SkipUnreadOutputs(bool isStressCase)
-    {
-        foreach (var block in blocks)
-        {
-            block.MeasuresOnlyCriteria = isStressCase || plan.MeasuresOnlyCriteria;
-            block.MarkReadOutputs();
-        }
-    }
-
     /// <inheritdoc cref="ScenarioBlock.Run"/>
     /// <remarks>The cases alternate tick by tick, so that the first fault does not depend on time slices.</remarks>
     public void Run(int ticks)
@@ -52,9 +42,12 @@ internal sealed class CaseBlocks(ScenarioPlan plan, ScenarioBlock[] blocks)
         }
     }
 
-    /// <summary>Writes every measure for the first paths. The sums are complete after the last case.</summary>
-    public void Read(double[][] values, int first, int count) =>
-        Array.ForEach(blocks, block => block.Read(values, first, count));
+    /// <summary>Writes every measure for the first paths.</summary>
+    public void Read(double[][] values, int first, int count)
+    {
+        Array.ForEach(blocks[..^1], block => block.ReadPorts(values, first, count));
+        blocks[^1].Read(values, first, count);
+    }
 
     /// <summary>Writes the current value of the port behind a measure, or the weighted sum of several ports.</summary>
     public void ReadCurrent(int measure, Span<double> paths)

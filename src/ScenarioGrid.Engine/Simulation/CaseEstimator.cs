@@ -18,20 +18,20 @@ internal sealed class CaseEstimator
     private readonly Campaign _campaign;
     private readonly double[][] _values;
     private readonly CaseExposure _exposure;
+    private readonly MeasureFacts _facts;
 
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="settings">The settings of the case.</param>
     /// <param name="values">The buffer with the values of each measure.</param>
-    public CaseEstimator(ScenarioPlan plan, double[] settings, double[][] values)
+    /// <param name="exposure">The amounts at risk in the case, or null to find them when they are needed.</param>
+    public CaseEstimator(ScenarioPlan plan, double[] settings, double[][] values, CaseExposure? exposure = null)
     {
         _plan = plan;
         _campaign = plan.Campaign;
         _values = values;
-        _exposure = new CaseExposure(plan, settings);
-        var names = _campaign.UsesMedians(settings)
-            ? _campaign.Statistics.Select(StressCase.ToMedian)
-            : _campaign.Statistics;
-        Statistics = [.. names.Select(StatisticCatalog.Get)];
+        _exposure = exposure ?? new CaseExposure(plan, settings);
+        _facts = plan.Facts;
+        Statistics = _facts.GetStatistics(_campaign.UsesMedians(settings));
     }
 
     /// <summary>The statistics of the campaign, as this case computes them.</summary>
@@ -65,20 +65,9 @@ internal sealed class CaseEstimator
             return estimate;
         }
 
-        var name = _campaign.Statistics[statistic];
-        if (IsLimited(measure, name))
+        if (_facts.IsLimited(measure, statistic))
         {
-            var retested = _plan.Retest?.Limits.Select(index => _campaign.Limits[index]) ?? [];
-            foreach (var limit in retested.Where(limit => limit.Measure == measure && limit.Statistic == name))
-            {
-                // Several limits can share one estimate, which then has the widest of their intervals.
-                var stages = _plan.Retest!.GetCompletedStages(_values[measure].AsSpan(0, paths));
-                var plain = Statistics[statistic].Evaluate(sample);
-                var wide = Statistics[statistic].WidenForLaterStage(plain, sample, stages, limit.Limit);
-                estimate = Cover(estimate, wide);
-            }
-
-            return estimate;
+            return _plan.Retest is null ? estimate : WidenForRetest(measure, statistic, sample, paths, estimate);
         }
 
         // The bound on an attacker's profit decides whether a tactic counts, as that of a limit decides its verdict.
@@ -93,17 +82,19 @@ internal sealed class CaseEstimator
     private static Estimate Cover(Estimate estimate, Estimate other) =>
         estimate with { Low = Math.Min(estimate.Low, other.Low), High = Math.Max(estimate.High, other.High) };
 
-    private bool IsLimited(int measure, string statistic)
+    private Estimate WidenForRetest(int measure, int statistic, Sample sample, int paths, Estimate plain)
     {
-        for (var index = 0; index < _campaign.Limits.Count; index++)
+        var name = _campaign.Statistics[statistic];
+        var retested = _plan.Retest!.Limits.Select(index => _campaign.Limits[index]);
+        var estimate = plain;
+        foreach (var limit in retested.Where(limit => limit.Measure == measure && limit.Statistic == name))
         {
-            if (_campaign.Limits[index].Measure == measure && _campaign.Limits[index].Statistic == statistic)
-            {
-                return true;
-            }
+            // Several limits can share one estimate, which then has the widest of their intervals.
+            var stages = _plan.Retest.GetCompletedStages(_values[measure].AsSpan(0, paths));
+            estimate = Cover(estimate, Statistics[statistic].WidenForLaterStage(plain, sample, stages, limit.Limit));
         }
 
-        return false;
+        return estimate;
     }
 
     private Estimate KeepSupportedBounds(int measure, Statistic statistic, Sample sample, Estimate estimate)
@@ -140,14 +131,14 @@ internal sealed class CaseEstimator
     private double GetBound(int measure, Statistic statistic, Sample sample, Estimate estimate, int sign)
     {
         double Select(Estimate interval) => sign > 0 ? interval.High : interval.Low;
-        if (!CaseExposure.IsExposed(_campaign, measure, sign))
+        if (!_facts.IsExposed(measure, sign))
         {
             return Select(estimate);
         }
 
-        // Reading an exposure starts all instances, which is worth its cost only for an objective.
+        // Finding an exposure is worth its cost only for an objective.
         var open = sign > 0 ? sample.UpperBound : sample.LowerBound;
-        if (!_campaign.Objectives.Any(objective => objective.Measure == measure))
+        if (!_facts.IsObjective(measure))
         {
             return open;
         }

@@ -15,20 +15,18 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     /// <summary>The largest upper bound of a port that is a share. It includes a tolerance for rounding.</summary>
     private const double MaxShare = 1.001;
 
-    private readonly Lazy<Instance[]> _instances = new(() => Start(plan.Campaign, settings));
-    private readonly Lazy<HashSet<int>> _robbed = new(() => StressReach.FindRobbed(plan.Campaign));
+    private readonly Dictionary<MeasureSpec, double> _amounts = new(ReferenceEqualityComparer.Instance);
+    private Instance[]? _instances;
+
+    private Instance[] Instances => _instances ??= Start(plan.Campaign, settings);
 
     /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
     public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
-        (limit.CoversEveryPath() || limit.Estimator.LimitTest == LimitTest.UnobservedLoss)
-        && IsExposed(campaign, limit.Measure, limit.AdverseSign);
+        Tests(limit) && IsExposed(campaign, limit.Measure, limit.AdverseSign);
 
     /// <summary>Returns true if a path that loses an exposure moves a measure upwards (1) or downwards (-1).</summary>
-    public static bool IsExposed(Campaign campaign, int measure, int sign)
-    {
-        var robbed = new Lazy<HashSet<int>>(() => StressReach.FindRobbed(campaign));
-        return GetTerms(campaign, measure).Any(term => IsExposed(term.Measure, sign * term.Factor, robbed));
-    }
+    public static bool IsExposed(Campaign campaign, int measure, int sign) =>
+        IsExposed(campaign, measure, sign, new Lazy<HashSet<int>>(() => StressReach.FindRobbed(campaign)));
 
     /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
     public double GetLargest(IEnumerable<int> instances) =>
@@ -37,11 +35,43 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     /// <summary>Returns the path that the limits on one side of a measure must allow for, or null.</summary>
     /// <param name="measure">The index of the measure.</param>
     /// <param name="sign">1 for upper limits, and -1 for lower limits.</param>
-    public WorstPath? FindWorstPath(int measure, int sign)
+    public WorstPath? FindWorstPath(int measure, int sign) =>
+        plan.Facts.HasWorstPath(measure, sign) ? GetWorstPath(measure, sign) : null;
+
+    /// <summary>Returns true if the test of a limit would allow for the loss of an exposure.</summary>
+    internal static bool Tests(LimitSpec limit) =>
+        limit.CoversEveryPath() || limit.Estimator.LimitTest == LimitTest.UnobservedLoss;
+
+    internal static bool IsExposed(Campaign campaign, int measure, int sign, Lazy<HashSet<int>> robbed) =>
+        GetExposedTerms(campaign, measure, sign, robbed).Any();
+
+    /// <summary>Returns the measured ports through which an exposure moves a measure to one side.</summary>
+    internal static IEnumerable<MeasureSpec> GetExposedTerms(
+        Campaign campaign, int measure, int sign, Lazy<HashSet<int>> robbed) => GetTerms(campaign, measure)
+        .Where(term => IsExposed(term.Measure, sign * term.Factor, robbed)).Select(term => term.Measure);
+
+    /// <summary>Reads what the objectives and limits need from a simulation, which saves another start.</summary>
+    /// <param name="started">The instances of a named case, before the first tick of the first block.</param>
+    internal void ReadFrom(Instance[] started)
     {
-        var campaign = plan.Campaign;
-        bool Applies(LimitSpec l) => l.Measure == measure && l.AdverseSign == sign && AppliesTo(campaign, l);
-        return campaign.Limits.Any(Applies) ? GetWorstPath(measure, sign) : null;
+        // An attack that this named case omits has no resources in it.
+        bool Differs(Instance instance, int index) => instance.Kind.IsAttack
+            && plan.GetAttackParameters(index, settings, plan.GetSchedule(settings)) is var (values, onset)
+            && !instance.IsBoundTo(values, onset, instance.Paths);
+        if (_instances is not null || started.Where(Differs).Any())
+        {
+            return;
+        }
+
+        _instances = started;
+        try
+        {
+            Array.ForEach(plan.Facts.ExposedTerms, term => GetAmount(term));
+        }
+        finally
+        {
+            _instances = null;
+        }
     }
 
     /// <summary>Returns true if a port is a flag or a share, whose exposure is its range.</summary>
@@ -57,7 +87,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         var isComplete = true;
         foreach (var (term, factor) in GetTerms(campaign, measure))
         {
-            if (!IsExposed(term, sign * factor, _robbed))
+            if (!IsExposed(term, sign * factor, plan.Facts.Robbed))
             {
                 isComplete = false;
                 continue;
@@ -103,13 +133,19 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
             return Math.Min(measure.Port.High, 1);
         }
 
-        var (instance, item) = plan.WiringVariants.ResolveMeasure(measure, settings);
-        var lane = _instances.Value[instance].Port(measure.Port.Name)[item];
-        return FindAmount(instance, lane, [instance]) ?? double.PositiveInfinity;
+        if (!_amounts.TryGetValue(measure, out var amount))
+        {
+            var (instance, item) = plan.WiringVariants.ResolveMeasure(measure, settings);
+            var lane = Instances[instance].Port(measure.Port.Name)[item];
+            amount = FindAmount(instance, lane, [instance]) ?? double.PositiveInfinity;
+            _amounts.Add(measure, amount);
+        }
+
+        return amount;
     }
 
     private double? GetDeclared(int instance, Lane? loss) =>
-        _instances.Value[instance].Component.GetExposure(loss, plan.Campaign.Grid.Horizon);
+        Instances[instance].Component.GetExposure(loss, plan.Campaign.Grid.Horizon);
 
     private double? FindAmount(int instance, Lane? loss, HashSet<int> visited)
     {

@@ -37,7 +37,7 @@ public sealed class CellRunner
     private readonly double[][] _values;
     private readonly List<CellResult> _results = [];
     private StressCaseSequence? _stressCases;
-    private CaseBlocks? _block;
+    private CaseTurns? _block;
     private IBlockSimulation? _requested;
     private int _blockIndex;
 
@@ -191,7 +191,6 @@ public sealed class CellRunner
         PathTicks += (long)ticks * paths;
         if (block.TicksDone == _plan.Campaign.Ticks)
         {
-            ReadBlock();
             NextBlock();
         }
 
@@ -213,8 +212,16 @@ public sealed class CellRunner
         }
 
         _blockIndex = next;
-        _block = CaseBlocks.Start(_plan, _stressCases.Settings, _instances, next, _block, _stressCases.Paths);
-        _block.SkipUnreadOutputs(isStressCase: _stressCases.Settings.Length > _plan.Cells.Axes.Count);
+        if (_block is null || _block.Paths != _plan.GetPaddedPathCount(next, _stressCases.Paths))
+        {
+            _block = new CaseTurns(_plan, _stressCases, _instances, next, _values);
+        }
+
+        _block.Start(next);
+        if (next == 0 && _plan is { OmitsEstimates: false, ValuesFrom: null })
+        {
+            _stressCases.Exposure.ReadFrom(_instances);
+        }
     }
 
     private void EndCase(bool hasMore)
@@ -242,13 +249,6 @@ public sealed class CellRunner
         {
             Finish(new CellResult(Cell, [], error));
         }
-    }
-
-    private void ReadBlock()
-    {
-        var first = _blockIndex * _plan.BlockPaths;
-        var count = Math.Min(_plan.BlockPaths, _stressCases!.Paths - first);
-        _block!.Read(_values, first - _plan.FirstSimulatedPath, count);
     }
 
     private void Finish(CellResult result)

@@ -23,7 +23,7 @@ public static class Racing
 
     /// <summary>Returns true if a cell may be stopped early. The current configuration and presets may not.</summary>
     public static bool AppliesTo(ScenarioPlan plan, long cell) =>
-        cell < plan.Cells.SweptCount && plan.Campaign.GetCellName(cell) is null && AppliesTo(plan.Campaign);
+        cell < plan.Cells.SweptCount && plan.Campaign.GetCellName(cell) is null && plan.Facts.IsRaced;
 
     /// <summary>Returns the paths of the first test.</summary>
     public static int GetFirstPaths(Campaign campaign) => Math.Min(FirstPaths, campaign.Paths);

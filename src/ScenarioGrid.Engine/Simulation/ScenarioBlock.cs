@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
@@ -14,9 +15,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </remarks>
 public sealed class ScenarioBlock
 {
-    private readonly ScenarioPlan _plan;
     private readonly Instance[] _instances;
-    private readonly ShockSchedule _shocks;
     private readonly CorrelatedFactors _factors;
     private readonly InboxSum[][] _inboxes;
     private readonly InboxSum[][] _quoteInboxes;
@@ -26,22 +25,27 @@ public sealed class ScenarioBlock
     private readonly ConservationCheck[][] _conservationChecks;
     private readonly int _startPasses;
     private readonly double[] _settings;
-    private readonly MeasureAccumulator?[] _measures;
+    private readonly Wiring _wiring;
+    private ScenarioPlan _plan;
+    private ShockSchedule _shocks;
+
+    /// <summary>The index of each measure that the named case reads from a port, in ascending order.</summary>
+    private int[] _measured;
+
+    private MeasureAccumulator[] _accumulators;
     private TickTime _time;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
     public ScenarioBlock(ScenarioPlan plan, double[] settings, Instance[] instances)
     {
-        _plan = plan;
         _time = plan.Campaign.Grid[0];
         _settings = settings;
         _instances = instances;
         CellPathCount = plan.Campaign.Paths;
         _factors = new CorrelatedFactors(plan, instances, settings);
         var wiring = plan.WiringVariants.GetWiring(settings);
-        _shocks = new ShockSchedule(plan.GetShocks(settings), instances,
-            wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
-        DescribeWiringToLanes(wiring);
+        _wiring = wiring;
+        DescribeWiringToLanes(plan, wiring);
         _startPasses = wiring.InitialisationPasses;
         foreach (var wire in wiring.Inputs)
         {
@@ -60,8 +64,7 @@ public sealed class ScenarioBlock
         _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
         Phases = [.. wiring.Phases];
         _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
-        _measures = [.. plan.Campaign.Measures.Select(m => !plan.Reads(m) ? null
-            : CreateAccumulator(m, instances, plan.WiringVariants.ResolveMeasure(m, settings)))];
+        SelectCase(plan);
     }
 
     /// <summary>The phases of a tick, in order.</summary>
@@ -98,6 +101,28 @@ public sealed class ScenarioBlock
     public bool MeasuresOnlyCriteria { get; set; }
 
     internal IReadOnlyList<Instance> Instances => _instances;
+
+    /// <summary>The length of the current tick in base ticks.</summary>
+    private double Duration => _time.Seconds / _plan.Campaign.Grid.BaseTick;
+
+    /// <summary>Returns a block for another named case, with the same instances and wiring.</summary>
+    /// <remarks>The blocks must take turns, each from its start. The scenario must have no attack.</remarks>
+    internal ScenarioBlock ShareInstances(ScenarioPlan plan)
+    {
+        var block = (ScenarioBlock)MemberwiseClone();
+        block.SelectCase(plan);
+        return block;
+    }
+
+    [MemberNotNull(nameof(_plan), nameof(_shocks), nameof(_measured), nameof(_accumulators))]
+    private void SelectCase(ScenarioPlan plan)
+    {
+        _plan = plan;
+        _shocks = new ShockSchedule(plan.GetOccurringShocks(_settings), _instances,
+            _wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
+        _measured = [.. plan.PortMeasures];
+        _accumulators = Array.ConvertAll(_measured, index => CreateAccumulator(plan.Campaign.Measures[index]));
+    }
 
     /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
     /// <exception cref="ScenarioFaultException">An instance rejects its initial inputs.</exception>
@@ -136,9 +161,9 @@ public sealed class ScenarioBlock
             check.RecordOpeningBalances();
         }
 
-        foreach (var measure in _measures)
+        foreach (var measure in _accumulators)
         {
-            measure?.Clear();
+            measure.Clear();
         }
     }
 
@@ -172,29 +197,44 @@ public sealed class ScenarioBlock
     /// </summary>
     internal void MarkReadOutputs()
     {
-        foreach (var instance in _instances)
-        {
-            foreach (var (port, lanes) in instance.Kind.Ports.Zip(instance.Lanes))
-            {
-                var isRead = port.Kind != LaneKind.Output || port.IsConserved;
-                Array.ForEach(lanes, lane => lane.IsRead = isRead);
-            }
-        }
-
-        foreach (var wire in _plan.WiringVariants.GetWiring(_settings).Inputs)
+        MarkOutputs(isRead: false);
+        foreach (var wire in _wiring.Inputs)
         {
             LaneAt(wire.From).IsRead = true;
         }
 
-        foreach (var measure in Enumerable.Range(0, _measures.Length).Where(IsNeeded))
+        for (var i = 0; i < _measured.Length; i++)
         {
-            _measures[measure]?.MarkLanesAsRead();
+            if (IsNeeded(_measured[i]))
+            {
+                _accumulators[i].MarkLanesAsRead();
+            }
         }
     }
 
-    private void DescribeWiringToLanes(Wiring wiring)
+    /// <summary>Undoes <see cref="MarkReadOutputs"/>.</summary>
+    internal void MarkAllOutputs() => MarkOutputs(isRead: true);
+
+    private void MarkOutputs(bool isRead)
     {
-        var driven = wiring.Inboxes.Select(box => LaneAt(box.To)).Concat(_shocks.Inputs).ToHashSet();
+        foreach (var instance in _instances)
+        {
+            var ports = instance.Kind.Ports;
+            for (var port = 0; port < ports.Count; port++)
+            {
+                foreach (var lane in instance.Lanes[port])
+                {
+                    lane.IsRead = isRead || ports[port] is not { Kind: LaneKind.Output, IsConserved: false };
+                }
+            }
+        }
+    }
+
+    private void DescribeWiringToLanes(ScenarioPlan plan, Wiring wiring)
+    {
+        // A shock drives its input in every named case, so that the cases can share their components.
+        var shocked = new ShockSchedule(plan.GetShocks(_settings), _instances, pushed: []).Inputs;
+        var driven = wiring.Inboxes.Select(box => LaneAt(box.To)).Concat(shocked).ToHashSet();
         foreach (var lanes in _instances.SelectMany(instance => instance.Lanes))
         {
             if (lanes is [{ Kind: LaneKind.Inbox or LaneKind.StressInput } lane])
@@ -242,19 +282,25 @@ public sealed class ScenarioBlock
     public void Read(double[][] values, int first, int count)
     {
         ArgumentNullException.ThrowIfNull(values);
-        for (var measure = 0; measure < _measures.Length; measure++)
+        ReadPorts(values, first, count);
+        _plan.ComputeSums(_settings, values, first, count);
+    }
+
+    /// <summary>Writes the measures of the named case like <see cref="Read(double[][], int, int)"/>, but no sums.
+    /// </summary>
+    internal void ReadPorts(double[][] values, int first, int count)
+    {
+        foreach (var measure in _measured)
         {
-            if (!IsNeeded(measure))
-            {
-                values[measure].AsSpan(first, count).Fill(double.NaN);
-            }
-            else if (_measures[measure] is not null)
+            if (IsNeeded(measure))
             {
                 Read(measure, values[measure].AsSpan(first, count));
             }
+            else
+            {
+                values[measure].AsSpan(first, count).Fill(double.NaN);
+            }
         }
-
-        _plan.ComputeSums(_settings, values, first, count);
     }
 
     /// <summary>Writes one measure, which must not be a sum of other measures.</summary>
@@ -271,15 +317,15 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>Returns the accumulator of a measure that is not a sum.</summary>
-    internal MeasureAccumulator GetAccumulator(int measure) => _measures[measure]!;
+    internal MeasureAccumulator GetAccumulator(int measure) => _accumulators[Array.BinarySearch(_measured, measure)];
 
     /// <summary>Returns false for a measure that <see cref="MeasuresOnlyCriteria"/> excludes.</summary>
     private bool IsNeeded(int measure) => !MeasuresOnlyCriteria || _plan.IsUsedByCriteria[measure];
 
-    private static MeasureAccumulator CreateAccumulator(
-        MeasureSpec measure, Instance[] instances, (int Instance, int Item) at)
+    private MeasureAccumulator CreateAccumulator(MeasureSpec measure)
     {
-        var instance = instances[at.Instance];
+        var at = _plan.WiringVariants.ResolveMeasure(measure, _settings);
+        var instance = _instances[at.Instance];
         var port = instance.Kind.FindPort(measure.Port.Name)!;
         if (measure.Extreme is { } extreme)
         {
@@ -345,11 +391,12 @@ public sealed class ScenarioBlock
             }
         }
 
-        for (var measure = 0; measure < _measures.Length; measure++)
+        var duration = Duration;
+        for (var i = 0; i < _measured.Length; i++)
         {
-            if (IsNeeded(measure))
+            if (IsNeeded(_measured[i]))
             {
-                Measure(measure);
+                _accumulators[i].Add(duration);
             }
         }
 
@@ -436,7 +483,13 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>Accumulates one measure for the tick that has just completed.</summary>
-    internal void Measure(int measure) => _measures[measure]?.Add(_time.Seconds / _plan.Campaign.Grid.BaseTick);
+    internal void Measure(int measure)
+    {
+        if (Array.BinarySearch(_measured, measure) is >= 0 and var own)
+        {
+            _accumulators[own].Add(Duration);
+        }
+    }
 
     /// <summary>Ends a tick in which the caller stepped the instances individually.</summary>
     internal void EndTick(IEnumerable<int> instances)

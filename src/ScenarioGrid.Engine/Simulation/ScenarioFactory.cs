@@ -44,10 +44,15 @@ public static class ScenarioFactory
         for (var i = 0; i < plan.Campaign.Instances.Count; i++)
         {
             var spec = plan.Campaign.Instances[i];
-            foreach (var (parameter, message) in spec.Kind.Check(plan.GetParameterValues(i, settings)))
+            var values = plan.GetParameterValues(i, settings);
+            var isDeclared = ReferenceEquals(values, spec.Values);
+            var problems = isDeclared && plan.HasValidDeclaredValues[i] ? [] : spec.Kind.Check(values);
+            foreach (var (parameter, message) in problems)
             {
                 throw new ScenarioFaultException("rule", spec.Name, parameter, new FaultLocation(0, 0, 0), message);
             }
+
+            plan.HasValidDeclaredValues[i] |= isDeclared;
         }
     }
 
@@ -65,13 +70,13 @@ public static class ScenarioFactory
     /// <summary>Creates the components of a cell. Their lanes then have their rows, but no memory.</summary>
     internal static void CreateComponents(ScenarioPlan plan, double[] settings, Instance[] instances, int paddedPaths)
     {
-        var times = plan.GetSchedule(settings);
+        StressTimes? times = null;
         var probed = plan.Probed?.Take();
         for (var i = 0; i < instances.Length; i++)
         {
             var spec = plan.Campaign.Instances[i];
             var (values, onset) = spec.Kind.IsAttack
-                ? plan.GetAttackParameters(i, settings, times)
+                ? plan.GetAttackParameters(i, settings, times ??= plan.GetSchedule(settings))
                 : (plan.GetParameterValues(i, settings), 0);
             if (probed?[i].IsBoundTo(values, onset, paddedPaths) == true)
             {

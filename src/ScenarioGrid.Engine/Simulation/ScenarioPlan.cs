@@ -33,6 +33,14 @@ public sealed class ScenarioPlan
 
     private readonly bool _sweepsSchedule;
     private readonly double[][] _cholesky;
+    private readonly Lazy<MeasureFacts> _facts;
+    private readonly Lazy<ILookup<int, int>> _measuresByCase;
+
+    /// <summary>The plan of each named case, once it has been asked for.</summary>
+    private readonly ScenarioPlan?[] _cases;
+
+    /// <summary>The shocks that occur in this plan with their timing, if no axis changes it.</summary>
+    private (ShockSpec Spec, EffectiveStress Timing)[]? _occurring;
 
     /// <param name="campaign">The campaign.</param>
     /// <param name="blockPaths">The number of paths stepped together.</param>
@@ -59,6 +67,11 @@ public sealed class ScenarioPlan
         WiringVariants = new WiringVariants(campaign, Axes, withoutFeedback);
         _cholesky = ComputeCholeskyFactor(campaign.Correlations, []);
         IsUsedByCriteria = FindMeasuresOfCriteria(campaign);
+        HasValidDeclaredValues = new bool[campaign.Instances.Count];
+        _facts = new(() => new MeasureFacts(campaign), LazyThreadSafetyMode.PublicationOnly);
+        _measuresByCase = new(() => campaign.Measures.Index().Where(measure => !measure.Item.IsSum)
+            .ToLookup(measure => measure.Item.Case, measure => measure.Index));
+        _cases = new ScenarioPlan?[campaign.NamedCases.Count];
     }
 
     /// <summary>Returns true if the number is a valid block size (see <see cref="BlockSizeRule"/>).</summary>
@@ -132,6 +145,14 @@ public sealed class ScenarioPlan
     /// <summary>For each measure, true if an objective or a limit depends on it.</summary>
     internal bool[] IsUsedByCriteria { get; }
 
+    /// <summary>For each instance, true once the values in the file are known to meet its constraints.</summary>
+    internal bool[] HasValidDeclaredValues { get; }
+
+    internal MeasureFacts Facts => _facts.Value;
+
+    /// <summary>The indices of the measures that are read from ports in the named case, in ascending order.</summary>
+    internal IEnumerable<int> PortMeasures => _measuresByCase.Value[NamedCase ?? 0];
+
     /// <summary>Returns, for each measure, true if an objective or a limit depends on it.</summary>
     internal static bool[] FindMeasuresOfCriteria(Campaign campaign)
     {
@@ -143,8 +164,15 @@ public sealed class ScenarioPlan
     /// <summary>Returns the plan in which only the stresses of one named case occur.</summary>
     public ScenarioPlan InCase(int namedCase)
     {
+        if (_cases[namedCase] is { } known)
+        {
+            return known;
+        }
+
         var plan = (ScenarioPlan)MemberwiseClone();
         plan.NamedCase = namedCase;
+        plan._occurring = null;
+        Volatile.Write(ref _cases[namedCase], plan);
         return plan;
     }
 
@@ -247,6 +275,23 @@ public sealed class ScenarioPlan
         var times = GetSchedule(settings);
         var shocks = Campaign.Shocks.SelectMany(
             s => s.Targets, (s, target) => CreateShockEntry(s, target, times.Of(s.Name), settings));
+        return [.. CalmPeriod.AddTo(shocks, Campaign)];
+    }
+
+    /// <summary>Returns the shocks of a cell without those of severity 0, such as those of other named cases.</summary>
+    internal IReadOnlyList<ShockSchedule.Entry> GetOccurringShocks(double[] settings)
+    {
+        var occurring = _occurring;
+        if (occurring is null)
+        {
+            var times = GetSchedule(settings);
+            var timed = Campaign.Shocks.Select(spec => (Spec: spec, Timing: times.Of(spec.Name)));
+            occurring = [.. timed.Where(shock => shock.Timing.Severity != 0)];
+            _occurring = _sweepsSchedule ? null : occurring;
+        }
+
+        var shocks = occurring.SelectMany(
+            s => s.Spec.Targets, (s, target) => CreateShockEntry(s.Spec, target, s.Timing, settings));
         return [.. CalmPeriod.AddTo(shocks, Campaign)];
     }
 

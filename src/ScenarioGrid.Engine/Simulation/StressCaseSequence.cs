@@ -27,6 +27,7 @@ public sealed class StressCaseSequence
     private readonly IPathValueCache? _pathCache;
     private readonly List<StressCasePaths> _cachedCases;
     private readonly List<StressCasePaths> _pathsToCache = [];
+    private readonly List<(double[] Settings, CaseExposure Exposure)> _exposures = [];
     private readonly bool _isRaced;
     private CaseEstimator _estimator;
     private bool _isPilot;
@@ -54,7 +55,7 @@ public sealed class StressCaseSequence
         _values = values;
         _pathCache = pathCache;
         _cachedCases = [.. pathCache?.Read(cell) ?? []];
-        _criteria = plan.Campaign.CriterionStatistics();
+        _criteria = plan.Facts.Criteria;
         _isRaced = Racing.AppliesTo(plan, cell);
         BeginCase(_cellSettings);
         _isPilot = IsInterim && StressCases.All.Count > 0;
@@ -64,6 +65,9 @@ public sealed class StressCaseSequence
     /// Settings of the current case: the cell's settings, followed by the values of the uncertainties.
     /// </summary>
     public double[] Settings { get; private set; } = [];
+
+    /// <summary>The amounts at risk in the current case.</summary>
+    internal CaseExposure Exposure { get; private set; }
 
     /// <summary>Number of paths required for the current case.</summary>
     public int Paths { get; private set; }
@@ -323,10 +327,14 @@ public sealed class StressCaseSequence
     }
 
     /// <summary>Starts a case and loads any cached values for it.</summary>
-    [MemberNotNull(nameof(_estimator))]
+    [MemberNotNull(nameof(_estimator), nameof(Exposure))]
     private void BeginCase(double[] settings)
     {
-        _estimator = new CaseEstimator(_plan, settings, _values);
+        // A case begins again after the pilot run, whose first block is not repeated.
+        var (_, earlier) = _exposures.Find(known => known.Settings.AsSpan().SequenceEqual(settings));
+        Exposure = earlier ?? new CaseExposure(_plan, settings);
+        _exposures.Add((settings, Exposure));
+        _estimator = new CaseEstimator(_plan, settings, _values, Exposure);
         Settings = settings;
         Paths = _isRaced ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
         _pathsDone = _plan.ValuesFrom ?? 0;

@@ -55,7 +55,7 @@ public sealed class WiringVariants
         var instance = name.Contains('.', StringComparison.Ordinal)
             ? SlotNames.Find(ResolveSlots(settings), name)?.Name ?? name
             : name;
-        return GetSubstitutions(settings).Where(s => s.Replaced == instance).Select(s => s.By).FirstOrDefault(instance);
+        return _substitutionAxes.Length == 0 ? instance : Substitute(instance, settings);
     }
 
     /// <summary>
@@ -128,6 +128,9 @@ public sealed class WiringVariants
 
     /// <summary>Returns the instances of <see cref="ResolveSlots"/>, with any substitutes in their slots.</summary>
     internal IReadOnlyList<InstanceSpec> ResolveSubstitutes(double[] settings) => GetVariant(settings).Wired;
+
+    private string Substitute(string instance, double[] settings) =>
+        GetSubstitutions(settings).Where(s => s.Replaced == instance).Select(s => s.By).FirstOrDefault(instance);
 
     private Variant GetVariant(double[] settings)
     {

@@ -33,7 +33,12 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     private const double AllowanceWideningFactor = 1.85;
 
     /// <summary>The shape above which the Wilson-Hilferty approximation of a gamma quantile is used.</summary>
-    private const double LargeShape = 1000;
+    internal const double LargeShape = 1000;
+
+    /// <summary>The relative distance from a computed root beyond which rounding cannot change a comparison.</summary>
+    private const double RootTolerance = 1e-11;
+
+    private static readonly double QuantileOfShapeOne = BisectQuantile(1);
 
     /// <summary>The share of the paths that is averaged.</summary>
     public override double TailShare => tail;
@@ -184,7 +189,10 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
     }
 
     /// <summary>Returns the quantile at 0.975 of a gamma distribution of scale 1 and a shape of at least 1.</summary>
-    private static double GetGammaQuantile(double shape)
+    /// <remarks>A sample without any excess has the shape 1.</remarks>
+    internal static double GetGammaQuantile(double shape) => shape == 1 ? QuantileOfShapeOne : BisectQuantile(shape);
+
+    private static double BisectQuantile(double shape)
     {
         const int Bisections = 32;
         var root = 1 - 1 / (9 * shape) + Estimate.Z / (3 * Math.Sqrt(shape));
@@ -196,13 +204,41 @@ public abstract class TailMean(string name, double tail) : Statistic(name)
 
         var low = 0.99 * approximation;
         var high = 1.01 * approximation;
+
+        // The bisection defines the bits of the result. Its steps far from the root need no evaluation.
+        var near = FindRoot(shape, approximation);
         for (var step = 0; step < Bisections; step++)
         {
             var middle = (low + high) / 2;
-            var isBelow = IncompleteGamma.Lower(shape, middle) < Estimate.OneSidedLevel;
+            var isBelow = Math.Abs(middle - near) > RootTolerance * middle
+                ? middle < near
+                : IncompleteGamma.Lower(shape, middle) < Estimate.OneSidedLevel;
             (low, high) = isBelow ? (middle, high) : (low, middle);
         }
 
         return high;
+    }
+
+    /// <summary>Returns the same quantile by the secant method, or NaN if that does not converge.</summary>
+    private static double FindRoot(double shape, double start)
+    {
+        const int MaxSteps = 8;
+        var last = 1.002 * start;
+        var lastError = IncompleteGamma.Lower(shape, last) - Estimate.OneSidedLevel;
+        var next = start;
+        for (var step = 0; step < MaxSteps; step++)
+        {
+            var error = IncompleteGamma.Lower(shape, next) - Estimate.OneSidedLevel;
+            var change = error * (next - last) / (error - lastError);
+            last = next;
+            lastError = error;
+            next -= change;
+            if (Math.Abs(change) <= RootTolerance * next)
+            {
+                return next;
+            }
+        }
+
+        return double.NaN;
     }
 }

@@ -90,17 +90,18 @@ public sealed record PortInfo(
     };
 
     /// <summary>True if the port is a loss that also accrues in calm times.</summary>
-    public bool IsRunningLoss => Property.GetCustomAttribute<LossAttribute>() is { IsRunningCost: true };
+    public bool IsRunningLoss { get; } =
+        PropertyChain[^1].GetCustomAttribute<LossAttribute>() is { IsRunningCost: true };
 
     /// <summary>True if <see cref="Component.GetExposure"/> applies to the port.</summary>
     public bool HasExposure { get; } =
         PropertyChain[^1].IsDefined(typeof(LossAttribute)) || PropertyChain[^1].IsDefined(typeof(HasExposureAttribute));
 
     /// <summary>True if the port has an <see cref="ExpectedLossAttribute"/>.</summary>
-    public bool IsExpectedLoss => Property.IsDefined(typeof(ExpectedLossAttribute));
+    public bool IsExpectedLoss { get; } = PropertyChain[^1].IsDefined(typeof(ExpectedLossAttribute));
 
     /// <summary>True if the port has a <see cref="StartsLossAttribute"/>.</summary>
-    public bool StartsLoss => Property.IsDefined(typeof(StartsLossAttribute));
+    public bool StartsLoss { get; } = PropertyChain[^1].IsDefined(typeof(StartsLossAttribute));
 
     /// <summary>
     /// True if the port is a reserve that is depleted under stress. See <see cref="ReserveAttribute"/>.
@@ -111,13 +112,13 @@ public sealed record PortInfo(
     public bool IsCreditLoss { get; } = PropertyChain[^1].IsDefined(typeof(CreditLossAttribute));
 
     /// <summary>True if the port has a <see cref="LossRateAttribute"/>.</summary>
-    public bool IsLossRate => Property.IsDefined(typeof(LossRateAttribute));
+    public bool IsLossRate { get; } = PropertyChain[^1].IsDefined(typeof(LossRateAttribute));
 
     /// <summary>True if the port has a <see cref="MarketConditionAttribute"/>.</summary>
-    public bool IsMarketCondition => Property.IsDefined(typeof(MarketConditionAttribute));
+    public bool IsMarketCondition { get; } = PropertyChain[^1].IsDefined(typeof(MarketConditionAttribute));
 
     /// <summary>True if the port has a <see cref="BookSizeAttribute"/>.</summary>
-    public bool IsBookSize => Property.IsDefined(typeof(BookSizeAttribute));
+    public bool IsBookSize { get; } = PropertyChain[^1].IsDefined(typeof(BookSizeAttribute));
 
     /// <summary>The buffer whose exhaustion bounds the port, or null.</summary>
     public PaidFromAttribute? PaidFrom => Property.GetCustomAttribute<PaidFromAttribute>()
@@ -125,7 +126,7 @@ public sealed record PortInfo(
             .FirstOrDefault(buffer => buffer?.Port == Property.Name);
 
     /// <summary>True if the port has a <see cref="CumulativeAttribute"/>.</summary>
-    public bool IsCumulative => Property.IsDefined(typeof(CumulativeAttribute));
+    public bool IsCumulative { get; } = PropertyChain[^1].IsDefined(typeof(CumulativeAttribute));
 
     /// <summary>The peak of a loss that can shrink, or null for any other port.</summary>
     /// <remarks>A final loss without a declaration is assumed to be able to shrink.</remarks>

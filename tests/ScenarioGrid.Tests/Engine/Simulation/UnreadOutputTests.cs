@@ -42,7 +42,8 @@ public sealed class UnreadOutputTests
     {
         var plan = new ScenarioPlan(Exchange) { MeasuresOnlyCriteria = measuresOnlyCriteria };
         var instances = ScenarioFactory.CreateInstances(plan);
-        CaseBlocks.Start(plan, [], instances, blockIndex: 0, last: null).SkipUnreadOutputs(isStressCase: false);
+        var cell = new StressCaseSequence(plan, cell: 0, values: []);
+        new CaseTurns(plan, cell, instances, blockIndex: 0, values: []).Start(blockIndex: 0);
         bool IsRead(string name, string port) => instances.Single(i => i.Name == name).Port(port)[0].IsRead;
 
         Assert.Equal(!measuresOnlyCriteria, IsRead("exchange", "falseLiquidations"));
