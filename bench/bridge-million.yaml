@@ -19,3 +19,4 @@ sweep:
 limits:
   - bridge.stolen.mean in theft < 16M USD
   - bridge.delayMax.mean in busy-day < 7h
+  - bridge.annualLoss < 2M USD

@@ -19,6 +19,7 @@ scenario:
       kind: optimistic-rollup
       chain: ethereum
       tvl: 1500M USD
+      immutable: true
       airgap: 12h
       moves: 37
       stallTime: 10m
@@ -52,3 +53,5 @@ objectives:
   delay: {report: rollup.withdrawalDelay.mean}
 limits:
   - rollup.fraudAccepted.prob < 2 %
+  # This is 3 % of the value locked. It accepts bugs, and claims that every watcher misses.
+  - rollup.annualLoss < 45M USD

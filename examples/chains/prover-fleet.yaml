@@ -15,7 +15,7 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     prover: {kind: prover-fleet, chain: ethereum}
     council: {kind: security-council, upgradeDelay: 3d, missProbability: 1 %}
-    rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
+    rollup: {kind: validity-rollup, tvl: 2B USD, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
   stress:
     - {name: rush, at: 2d, shock: gas-demand, chain: rollup, multiple: 3, for: 12h}
     - {name: outage, at: 54h, shock: server-outage, service: prover, fraction: 20 %, for: 2h, severity: 0}

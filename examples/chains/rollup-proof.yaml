@@ -16,7 +16,7 @@ scenario:
     ethereum: {kind: proof-of-stake-chain, market: eth}
     prover: {kind: prover-fleet, chain: ethereum, provers: 1500}
     council: {kind: security-council, missProbability: 1 %}
-    fraud-proofs: {kind: optimistic-rollup, chain: ethereum, council: council, window: 7d, airgap: 0s}
+    fraud-proofs: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, council: council, window: 7d, airgap: 0s}
     proofs-3h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3h}
     proofs-21h: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 21h}
     proofs-3d: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, executionDelay: 3d}
@@ -39,6 +39,8 @@ objectives:
 limits:
   # This is 3 % of the value locked. Bugs in the contracts cost every design 1 %.
   - vaults.chain.annualLoss < 60M USD
+  # Accepted, and not tested here: an attacker who outspends the watchers can empty an optimistic rollup.
+  - vaults.chain.pricedLoss < 2.5B USD
   - vaults.chain.withdrawalDelay.p90 < 8d
   - vaults.badDebt.p95 < 120k USD
 uncertainties:

@@ -16,7 +16,7 @@ scenario:
   instances:
     eth: {kind: merton-jump-market, spot: 2500 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth, stake: validators}
-    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 800M USD, airgap: 3.5d}
+    rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 800M USD, airgap: 3.5d, immutable: true}
     validators: {kind: validator-stake, market: eth, rollup: rollup, restaking: services, securedValue: 700M USD,
                  slashedShare: 100 %, exitLimit: 0.1 /d}
     services: {kind: restaking-network, stake: validators, value: 300M USD, restakedShare: 5 %}
@@ -46,3 +46,6 @@ limits:
   - validators.isUncovered.mean < 5 %
   # This is 1 % of the value that the chain secures.
   - validators.expectedLoss.mean < 18M USD
+  # The rollup is only the validators' prize here, so its own attack routes are accepted.
+  - rollup.annualLoss < 12M USD
+  - rollup.pricedLoss < 1B USD

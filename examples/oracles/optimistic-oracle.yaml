@@ -26,7 +26,6 @@ scenario:
        defenderBudget: 100k USD, resourceRatio: none}
     - {name: crash, at: 30h, shock: price-jump, market: eth, size: -40 %, fall: 12h}
 measures:
-  # An upper bound: badDebt and bonusPaid overlap where collateral is sold below the market price.
   loss: vaults.badDebt + vaults.bonusPaid + oracle.watchingCost
 sweep:
   oracle.window: [1h, 2h, 3h, 4h]
@@ -43,6 +42,8 @@ limits:
   # An insurance fund of 5 % of the debt would cover this loss.
   - vaults.badDebt.mean < 2.5M USD
   - oracle.falseAccepted.prob < 5 %
+  # False prices that both watchers miss. The example assumes 50 attempts a year.
+  - oracle.annualLoss < 6M USD
 uncertainties:
   bribes.defenderBudget: [50k USD]
   crash.size: [-45 %]

@@ -57,3 +57,4 @@ objectives:
   margin: minimise exchange.requiredMargin.mean
 limits:
   - exchange.badDebt.p95 < 10M USD    # REPLACE: the part of the fund that your risk policy lets one gap take
+  - exchange.liquidatableAtStart.mean < 4M USD  # A change may liquidate 1 % of all positions at once.

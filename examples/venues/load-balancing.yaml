@@ -42,7 +42,8 @@ labels:
   mover.speed: Speed of moving liquidity
   vaults.debt: Total debt
 objectives:
-  execution: minimise routingCost.mean
+  debt: maximise vaults.debt.mean
+  execution: {report: routingCost.mean}
   loss: {report: vaults.badDebt.es95}
 limits:
   - vaults.badDebt.p95 < 250k USD

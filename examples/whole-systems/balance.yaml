@@ -84,6 +84,7 @@ labels:
 limits:
   - thief.victimLoss.p95 in theft < 16M USD         # security: holders, pools and the lender together
   - lender.badDebt.p95 in theft < 1.2M USD          # security
+  - bridge.annualLoss < 2M USD                      # security: all thefts, by rate and amount
   - bridge.delayMax.p95 in busy-day < 7h            # scalability
 
 # Of the configurations within the limits, the one with the lowest cost per year is recommended.

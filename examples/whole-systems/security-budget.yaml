@@ -60,6 +60,8 @@ limits:
   # This is 3 % of the 700M USD in the bridge and the rollup.
   - annual-loss.mean < 21M USD
   - bridge.quorumLoss < 30M USD
+  # Accepted, and not tested here: an attacker who outspends the watchers can empty the rollup. See challenge-window.
+  - rollup.pricedLoss < 620M USD
   - bridge.delayMax.p90 < 1d
   - vaults.badDebt.p95 < 1.4M USD
 labels:

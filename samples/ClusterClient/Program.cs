@@ -13,4 +13,9 @@ var result = await grid.RunAsync(campaign, progress, timeout.Token);
 
 Console.WriteLine($"Status: {result.Assessment.Status}");
 Console.WriteLine($"Action: {result.Assessment.Action}, configuration {result.Frontier.Recommendation?.Cell.Index}");
+foreach (var finding in result.Assessment.Findings)
+{
+    Console.WriteLine($"  {finding.Severity}: {finding.Code} {finding.Subject} {string.Join(' ', finding.Figures)}");
+}
+
 Console.WriteLine($"Result hash: {result.ResultHash}");

@@ -25,5 +25,10 @@ if (result.Frontier.Recommendation is { } recommendation
 }
 
 Console.WriteLine($"Status: {result.Assessment.Status}");
+foreach (var finding in result.Assessment.Findings)
+{
+    Console.WriteLine($"  {finding.Severity}: {finding.Code} {finding.Subject} {string.Join(' ', finding.Figures)}");
+}
+
 Console.WriteLine($"Result hash: {result.ResultHash}");
 return result.Assessment.Status == RunStatus.Pass ? 0 : 1;

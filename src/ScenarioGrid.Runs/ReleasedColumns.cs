@@ -31,6 +31,11 @@ internal static class ReleasedColumns
             return campaign;
         }
 
+        if (RequiredAmounts.Migrate(inputs.Text, problems, catalog) is { } migrated)
+        {
+            return Outline(inputs with { Text = migrated }, catalog);
+        }
+
         var unknown = problems.Sorted().Where(problem => problem.Code == "UNKNOWN_KEY")
             .Select(problem => (problem.Line, problem.Column)).ToHashSet();
         var paths = ListEntries(root).Where(entry => unknown.Contains((entry.Line, entry.Column)))
@@ -46,7 +51,11 @@ internal static class ReleasedColumns
             return null;
         }
 
-        var columns = RunColumns.From(campaign);
+        // 0.1.0 did not round levels, and sampled the range between two listed numbers.
+        var sweep = campaign.Sweep;
+        var axes = sweep.Axes.Select(
+            axis => (sweep.Design == Design.Grid ? axis : axis.SpanPair()) with { Digits = null });
+        var columns = RunColumns.From(campaign with { Sweep = sweep with { Axes = [.. axes] } });
         if (ResultLayout.ComputeHash(campaign) == layout)
         {
             return columns;

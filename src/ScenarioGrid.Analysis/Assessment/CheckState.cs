@@ -44,13 +44,13 @@ public sealed record CheckState(PassCheck Check, CheckResult Outcome)
             PassCheck.Confirmation =>
                 ports.Count > 0 && ConfirmationCheck.Applies(campaign, run.Grid.Count, cell.Index),
             PassCheck.TimeStep => ports.Count > 0 && run.Assessment.TimeStep is not { Cases: [] },
-            _ => false,
+            PassCheck.Coverage or PassCheck.Data => false,
         };
 
-        // The limits that a loss lacks would bind its routes, so the check of losses reports those too.
+        // The check of losses also asks for the limits that would accept routes.
         var review = Gate.Review(cell);
         var opensRoute = review.Objections.SelectMany(row => row.MissingLimits)
-            .Any(finding => finding.Code == FindingCode.RouteNotLimited);
+            .Any(finding => finding.Code is FindingCode.RouteNotLimited or FindingCode.RouteProfitable);
         foreach (var check in Enum.GetValues<PassCheck>())
         {
             if (review.Objections.Any(row => row.Check == check) || (check == PassCheck.Routes && opensRoute))

@@ -20,7 +20,6 @@ internal static class FindingRules
         new RefinementRule(),
         new LossAttributionRule(),
         new BlockedAttackRule(),
-        new UnratedRouteRule(),
         new SweepGapRule(),
     ];
 

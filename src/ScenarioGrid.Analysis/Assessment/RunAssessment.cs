@@ -1,8 +1,10 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Analysis.Assessment;
@@ -47,6 +49,16 @@ public sealed record RunAssessment(
     /// </remarks>
     public CellVerdict GetVerdict(EvaluatedCell cell) =>
         Verdicts.GetValueOrDefault(cell.Index) ?? Gate.Restrict(Gate.Judge(cell, isProposal: false), Scope);
+
+    /// <summary>Returns the proposed change, or null unless both configurations have reliable results.</summary>
+    public ProposedChange? FindChange(Campaign campaign, Frontier frontier)
+    {
+        EvaluatedCell? Find(long? index) => index is null ? null : frontier.Cells.FirstOrDefault(c => c.Index == index);
+        return !IsUnreliable && campaign.Proposal != campaign.Current
+            && Find(campaign.Proposal) is { } proposal && Find(campaign.Current) is { } current
+            ? new ProposedChange(campaign, current, proposal)
+            : null;
+    }
 }
 
 /// <summary>The cells of a run, counted by outcome.</summary>

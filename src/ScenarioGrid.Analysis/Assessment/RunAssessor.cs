@@ -65,7 +65,8 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
             assessor.CopyCounts(omitted, passesAreUndecided: isRefuted);
         }
 
-        return assessor.Assess(context, isFinished, disputedCells);
+        var assessment = assessor.Assess(context, isFinished, disputedCells);
+        return assessment with { Findings = [.. assessment.Findings, .. Caveats.List(context, assessment)] };
     }
 
     /// <summary>Assesses the only cell of a state by itself, whatever its role in the campaign.</summary>

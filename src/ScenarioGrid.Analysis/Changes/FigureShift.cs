@@ -56,7 +56,8 @@ internal sealed class FigureShift(PairedCases cases, CaseRequest inCase, double[
     public bool RaisesAnnualLoss() => AnnualLosses.Any(Rises);
 
     /// <summary>Returns true if an annual loss that no limit bounds rises or becomes unknown.</summary>
-    public bool RaisesUnlimitedLoss() => AnnualLosses.Any(loss => !_after.LimitsAnnualLoss(loss.Owner) && Rises(loss));
+    public bool RaisesUnlimitedLoss() =>
+        AnnualLosses.Any(loss => !_after.IsLimited(loss.Owner, loss.Figure) && Rises(loss));
 
     /// <summary>Simulates both configurations, and returns true if a limit on a risk loses headroom.</summary>
     public bool UsesHeadroom()

@@ -32,6 +32,11 @@ public enum FindingCode
     /// <remarks>Subject: limit. Parent: the stress case, if any. Figures: <c>horizon</c>, <c>value</c>.</remarks>
     HorizonTooShort,
 
+    /// <summary>A rule reads a price, and has a duration that outlasts the horizon, after which markets are calm.
+    /// </summary>
+    /// <remarks>Subject: the rule. Figures: <c>duration</c>, and <c>horizon</c>, which is a sufficient one.</remarks>
+    RuleOutlastsHorizon,
+
     /// <summary>
     /// The scenario does not let the attack take effect. A sufficient horizon is given if it is too late in a stress
     /// case.
@@ -105,6 +110,10 @@ public enum FindingCode
     /// <summary>A loss is limited only in named cases in which one of its causes is off.</summary>
     /// <remarks>Subject: the measure and the case that need a limit.</remarks>
     CauseNotLimited,
+
+    /// <summary>A case robs a bridge whose token a limited lender accepts, and no attack uses the tokens.</summary>
+    /// <remarks>Subject: the entry to add under <c>stress</c>. Figures: <c>stolen</c>, the median theft.</remarks>
+    TheftWithoutThief,
 
     /// <summary>
     /// A case shows a theft or bad debt that no limit covers. The value is its VaR 95. A horizon is given if the loss
@@ -260,28 +269,24 @@ public enum FindingCode
     Draft,
 
     /// <summary>
-    /// Keys or a bug can take more than a limit allows, and no limit is on the annual loss. Further figures are the
-    /// assumed inputs at which that is so.
+    /// Keys or a bug can take funds, and no limit on <c>annualLoss</c> accepts that. Further figures are the assumed
+    /// inputs at which that is so.
     /// </summary>
     /// <remarks>
     /// Subject: instance and route, as in <c>bridge.upgrade</c>. Parent: the stress case, if any. Figures:
-    /// <c>takes</c>, <c>allowance</c>, <c>rate</c>.
+    /// <c>takes</c>, <c>rate</c>.
     /// </remarks>
     RouteNotLimited,
 
     /// <summary>
-    /// A route takes more than a limit allows and more than it costs, or nothing prices it. Further figures are the
-    /// assumed inputs at which that is so.
+    /// A route pays or has no price, and it is neither staged nor accepted by a limit on <c>pricedLoss</c>. Further
+    /// figures are the assumed inputs at which that is so.
     /// </summary>
     /// <remarks>
     /// Subject: instance and route, as in <c>bridge.upgrade</c>. Parent: the stress case, if any. Figures:
-    /// <c>takes</c>, <c>maxTakes</c>, <c>allowance</c>, <c>cost</c>, <c>capital</c>, <c>budget</c>.
+    /// <c>takes</c>, <c>maxTakes</c>, <c>cost</c>, <c>capital</c>, <c>budget</c>.
     /// </remarks>
     RouteProfitable,
-
-    /// <summary>A limited <c>annualLoss</c> leaves out this route, which has a price instead of a rate.</summary>
-    /// <remarks>Subject: route. Parent: the instance. Figures: <c>takes</c>.</remarks>
-    RouteNotRated,
 
     /// <summary>
     /// A limit on a loss that can shrink holds only because prices recover. To make such a peak a failure, limit
@@ -292,7 +297,7 @@ public enum FindingCode
     /// </remarks>
     PeakExceedsLimit,
 
-    // Only the summary adds the codes below. They have no part in the status.
+    // The codes below have no part in the status.
 
     /// <summary>The proposal lowers the risk, so it need not meet the limits.</summary>
     LowersRisk,
@@ -348,6 +353,7 @@ public enum FindingCode
     Closest,
 
     /// <summary>The combined stress case leaves out the entries under <c>uncertainties.cases</c>.</summary>
+    /// <remarks>Subject: the first of them. Figures: <c>cases</c>.</remarks>
     CasesNotCombined,
 
     /// <summary>A figure worsens by over 5 % after the horizon, but stays within its limit.</summary>
@@ -388,7 +394,7 @@ public enum FindingCode
     LargestRoute,
 
     /// <summary>A lender loses this much if a pegged collateral fails.</summary>
-    /// <remarks>Figures: <c>loss</c>.</remarks>
+    /// <remarks>Subject: the price factor. Parent: the lender. Figures: <c>loss</c>.</remarks>
     PegFailure,
 
     /// <summary>New deposits could take riskier loans than the simulated ones.</summary>
@@ -403,18 +409,19 @@ public enum FindingCode
     UncoveredLoss,
 
     /// <summary>A loss equals the whole stake of those who bear it.</summary>
-    /// <remarks>Figures: <c>stake</c>.</remarks>
+    /// <remarks>Subject: the measure. Parent: those who bear it. Figures: <c>stake</c>.</remarks>
     TotalLoss,
 
     /// <summary>The paths give a figure no upper bound.</summary>
+    /// <remarks>Subject: the measure. Parent: the statistic.</remarks>
     RoughEstimate,
 
     /// <summary>A figure rests on only some of the paths.</summary>
-    /// <remarks>Figures: <c>paths</c>.</remarks>
+    /// <remarks>Subject: the measure. Parent: the statistic. Figures: <c>paths</c>.</remarks>
     PartialSample,
 
     /// <summary>A loss is higher before prices recover.</summary>
-    /// <remarks>Figures: <c>peak</c>.</remarks>
+    /// <remarks>Subject: the measure. Parent: the statistic. Figures: <c>peak</c>.</remarks>
     PeakLoss,
 
     /// <summary>Every path replays the same price history.</summary>
@@ -434,7 +441,8 @@ public enum FindingCode
     /// <remarks>Subject: the measure.</remarks>
     RuleAccrues,
 
-    /// <summary>A rule has a duration that outlasts the horizon, and markets are calm after the horizon.</summary>
+    /// <summary>A rule that reads no price has a duration that outlasts the horizon, after which markets are calm.
+    /// </summary>
     /// <remarks>Subject: the rule.</remarks>
     RuleInCalmMarkets,
 
@@ -442,6 +450,7 @@ public enum FindingCode
     AccountsMerged,
 
     /// <summary>The campaign was loaded with a warning.</summary>
+    /// <remarks>Subject: its code. Parent: its message.</remarks>
     InputWarning,
 
     /// <summary>The positions are assumed to grow until their caps are full.</summary>
@@ -485,9 +494,11 @@ public enum FindingCode
     RatesNotTested,
 
     /// <summary>A limited exact figure leaves out a risk.</summary>
+    /// <remarks>Subject: the risk.</remarks>
     OutsideFigure,
 
     /// <summary>The extent to which a lender's rules were compared with its contracts.</summary>
+    /// <remarks>Subject: the lenders. Parent: their rules. Figures: <c>isCompared</c>.</remarks>
     LendingRules,
 
     /// <summary>The probabilities of losses and attacks are model results, and are not validated.</summary>

@@ -19,9 +19,6 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     private List<MeasureSpec> Limited =>
         field ??= [.. _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term])];
 
-    /// <summary>The names of the measures that some attack route harms or lowers.</summary>
-    private HashSet<string> Harmed => field ??= FindHarmed();
-
     /// <summary>Returns the first reason why the limits do not test the scenario, or null.</summary>
     public Finding? FindGap()
     {
@@ -49,6 +46,37 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         var untested = Cases.Except(tested.Select(measure => Cases[measure.Case])).FirstOrDefault();
         return untested is null ? null : unlimited with { Subject = untested.Name };
     }
+
+    /// <summary>Returns the bridges whose theft would go unused in a case that limits a lender of their token.
+    /// </summary>
+    public IEnumerable<UnusedTheft> ListUnusedThefts()
+    {
+        var thefts =
+            from loss in Limited.Where(IsLoss)
+            from lender in FindSources(GetOwner(loss))
+            where lender.Kind.Family == Family.Lending
+            from theft in ListThefts(loss.Case, lender)
+            select theft;
+        return thefts.DistinctBy(theft => (theft.Case, theft.Bridge));
+    }
+
+    private IEnumerable<UnusedTheft> ListThefts(int namedCase, InstanceSpec lender)
+    {
+        var venues = ListUsed(lender)
+            .Where(used => used.Kind.Family is Family.Venues or Family.Balancers or Family.Routes);
+        return
+            from venue in venues
+            from token in FindSources(venue)
+            where token.Kind.Family == Family.Markets
+            from bridge in token.Slots.GetValueOrDefault("bridge", []).Select(FindInstance)
+            where !HasThief(namedCase, bridge)
+            select new UnusedTheft(namedCase, bridge.Name, token.Name, venue.Name);
+    }
+
+    private bool HasThief(int namedCase, InstanceSpec bridge) => _campaign.Instances.Any(attack =>
+        attack.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true) && ListUsed(attack).Contains(bridge)
+        && Cases[namedCase].Includes(attack.Name)
+        && plan.InCase(namedCase).GetSchedule(settings).Of(attack.Name).Severity > 0);
 
     /// <summary>Returns a case whose causes of a loss occur in no case in which the loss is limited, or null.</summary>
     private NamedCase? FindUnlimitedCase(MeasureSpec loss)
@@ -94,15 +122,9 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         var isDeclared = port.HasExposure || port.IsCreditLoss || port.IsReserve || port.IsExpectedLoss
             || port.IsLossRate || port.Peak is not null;
         var owner = GetOwner(measure);
-        return owner.Kind.IsAttack || (isDeclared && !port.IsRunningLoss)
-            || Harmed.Contains($"{owner.Name}.{port.Name}");
-    }
-
-    private HashSet<string> FindHarmed()
-    {
-        var analysis = new ExactAnalysis(plan, settings);
-        var routes = analysis.Instances.SelectMany(instance => analysis.GetRoutes(instance.Name));
-        return [.. routes.SelectMany(route => route.Lowers.Select(low => low.Measure).Concat(route.Harms ?? []))];
+        var canBeRobbed = owner.Kind.HasAttackRoutes || owner.Kind.Ports.Any(input => input.StartsLoss);
+        var showsTheft = canBeRobbed && port.Goal == MeasureGoal.Security;
+        return owner.Kind.IsAttack || showsTheft || (isDeclared && !port.IsRunningLoss);
     }
 
     /// <summary>Returns an instance and all those that it uses, however indirectly.</summary>
@@ -159,3 +181,10 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         public bool OccursIn(NamedCase namedCase) => namedCase.Includes(Name);
     }
 }
+
+/// <summary>A named case in which no attack would sell or pledge the tokens that are stolen from a bridge.</summary>
+/// <param name="Case">The index of the named case.</param>
+/// <param name="Bridge">The bridge.</param>
+/// <param name="Market">The market of its token, which a limited lender accepts.</param>
+/// <param name="Venue">The venue or router at which that lender sells the token.</param>
+internal sealed record UnusedTheft(int Case, string Bridge, string Market, string Venue);

@@ -11,10 +11,13 @@ public static class UnusedAlternatives
     /// <summary>Returns the names of the alternatives that no protocol links to and no criterion judges.</summary>
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="cell">The number of the configuration.</param>
-    public static IReadOnlySet<string> Find(ScenarioPlan plan, long cell)
+    public static IReadOnlySet<string> Find(ScenarioPlan plan, long cell) => Find(plan, plan.Cells.Settings(cell));
+
+    /// <summary>Returns the same for the settings of a configuration, which those of a stress case may follow.
+    /// </summary>
+    internal static IReadOnlySet<string> Find(ScenarioPlan plan, double[] settings)
     {
         var campaign = plan.Campaign;
-        var settings = plan.Cells.Settings(cell);
         var instances = plan.WiringVariants.ResolveSlots(settings);
 
         // The other possible targets of an attack or a defence, and other possible clients, remain part of the system.

@@ -215,7 +215,9 @@ internal sealed class HorizonCheck : IPassCheck
             atEnd = atEnd with { LaterValues = [.. atEnd.LaterValues, .. result.LaterValues] };
         }
 
-        return atEnd;
+        return RuleTerms.FindUnpriced(trial.Inspector.Campaign, trial.Case.Request.Settings) is { } unpriced
+            ? trial.Case.Withhold(Check, CaseOutcome.NotTested, unpriced)
+            : atEnd;
     }
 
     private CaseCheck Judge(HorizonTrial trial, double neededHorizon)

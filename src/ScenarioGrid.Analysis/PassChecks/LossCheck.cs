@@ -22,10 +22,8 @@ internal sealed class LossCheck : IPassCheck
             return cases.Select(required => required.Hold(Check));
         }
 
-        // The new limits will bind the routes to their losses, and one edit must settle that too.
-        var campaign = inspector.Campaign.WithAllMeasures();
-        var amended = campaign with { Limits = [.. campaign.Limits, .. losses.Select(loss => loss.Limit)] };
-        var annualLosses = new OpenRoutes(amended, cases).SuggestLimits();
-        return [losses[0].Case.AskForLimits(Check, [.. losses.Select(loss => loss.Finding), .. annualLosses])];
+        // One edit should settle the routes too.
+        var routes = new OpenRoutes(inspector.Campaign, cases).SuggestLimits();
+        return [losses[0].Case.AskForLimits(Check, [.. losses.Select(loss => loss.Finding), .. routes])];
     }
 }

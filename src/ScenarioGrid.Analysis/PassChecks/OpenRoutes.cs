@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -11,9 +12,9 @@ namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>An attack route that withholds a pass in one case.</summary>
 /// <param name="Case">The case.</param>
-/// <param name="Owner">The name of the instance that has the route.</param>
+/// <param name="Figure">The figure of the route's instance whose limit would accept it.</param>
 /// <param name="Finding">The route's figures, and the values of any assumed inputs that open it.</param>
-internal sealed record OpenRoute(RequiredCase Case, string Owner, Finding Finding);
+internal sealed record OpenRoute(RequiredCase Case, FigureTerm Figure, Finding Finding);
 
 /// <summary>The open routes of one cell in all its cases, as stated and under the assumptions.</summary>
 /// <remarks>
@@ -22,33 +23,34 @@ internal sealed record OpenRoute(RequiredCase Case, string Owner, Finding Findin
 /// </remarks>
 internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
 {
-    /// <summary>The draws of the assumed inputs that estimate the mean of an annual loss (assumed).</summary>
+    /// <summary>The draws of the assumed inputs that estimate the mean of a figure (assumed).</summary>
     private const int Draws = 32;
 
     private readonly ScenarioPlan _plan = new(campaign);
 
     /// <summary>True if a route is open at the stated values.</summary>
-    public bool ExistAsStated => Stated.Exists(required => ReviewAsStated(required).Open.Count > 0);
+    public bool ExistAsStated => Stated.Exists(
+        required => new RouteReview(_plan, required.Request.Settings, GetScope(required)).Open.Count > 0);
 
     /// <summary>The cases with the tactics in the file. A route does not depend on searched ones.</summary>
     private List<RequiredCase> Stated => field ??= campaign.Instances.Any(spec => spec.Kind.HasAttackRoutes)
         ? cases.FindAll(required => required.Tactic is null)
         : [];
 
-    /// <summary>The shocks and attacks that occur in each named case of any required case.</summary>
-    private List<string>[] Stress => field ??= [.. campaign.NamedCases.Select((_, index) => ListStress(index))];
+    /// <summary>The attacks that occur in any named case of any required case.</summary>
+    private HashSet<string> Attacks => field ??= [.. campaign.NamedCases.SelectMany((_, index) => ListAttacks(index))];
 
     private List<OpenRoute> All => field ??= [.. Stated.SelectMany(Review)];
 
-    /// <summary>Returns a limit on the annual loss of each instance that needs one, if that loss is known.</summary>
+    /// <summary>Returns the limit that would accept each instance's open routes, if its figure is known.</summary>
     public List<Finding> SuggestLimits()
     {
-        var rated = All.Where(route => route.Finding.Code == FindingCode.RouteNotLimited).DistinctBy(r => r.Owner);
+        var worst = All.DistinctBy(route => route.Figure).ToArray();
+        var ceilings = worst.Length > 0 ? EstimateCeilings(Array.ConvertAll(worst, route => route.Figure)) : [];
         var findings = new List<Finding>();
-        foreach (var (owner, ceiling) in EstimateAnnualLosses([.. rated.Select(route => route.Owner)]))
+        foreach (var (route, ceiling) in worst.Zip(ceilings).Where(pair => pair.Second is not null))
         {
-            var route = rated.First(candidate => candidate.Owner == owner);
-            var missing = MissingLimit.Create($"{owner}.{ExactFigure.AnnualLoss}", ceiling, Usd.Info);
+            var missing = MissingLimit.Create(route.Figure.Name, ceiling!.Value, Usd.Info);
             findings.Add(route.Finding with { Parent = route.Case.Id.StressCase, Missing = missing });
         }
 
@@ -56,16 +58,8 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
     }
 
     /// <summary>Returns the first route that stays open once the suggested limits are added, or null.</summary>
-    public OpenRoute? FindUnsettled(List<Finding> suggested)
-    {
-        var limited = All.IntersectBy(suggested.Select(finding => finding.Subject), route => route.Finding.Subject);
-        var owners = limited.Select(route => route.Owner).ToHashSet();
-        return All.Find(route => route.Finding.Code == FindingCode.RouteProfitable || !owners.Contains(route.Owner));
-    }
-
-    private static double? GetAnnualLoss(ExactAnalysis analysis, string owner) =>
-        analysis.FindFigure(owner, ExactFigure.AnnualLoss)?.Compute() is { } loss
-            && double.IsFinite(loss) ? loss : null;
+    public OpenRoute? FindUnsettled(List<Finding> suggested) =>
+        All.Find(route => !suggested.Exists(finding => finding.Missing!.Figure == route.Figure.Name));
 
     /// <summary>Returns the changes of inputs under which the routes of a case are reviewed again.</summary>
     private IEnumerable<InputOverride[]> ListVariations(VariedCase varied, bool includesDefaults)
@@ -78,21 +72,22 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         return ends.Concat(corners.OrderBy(changes => changes.Length));
     }
 
-    private List<string> ListStress(int namedCase)
+    private IEnumerable<string> ListAttacks(int namedCase)
     {
         var plan = _plan.InCase(namedCase);
         var schedules = Stated.ConvertAll(required => plan.GetSchedule(required.Request.Settings));
-        var attacks = plan.Campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Name);
-        var names = attacks.Concat(plan.Campaign.Shocks.Select(shock => shock.Name));
-        return [.. names.Where(name => schedules.Exists(schedule => schedule.Of(name).Severity > 0))];
+        return plan.Campaign.Instances.Where(spec => spec.Kind.IsAttack).Select(spec => spec.Name)
+            .Where(name => schedules.Exists(schedule => schedule.Of(name).Severity > 0));
     }
 
-    private RouteReview ReviewAsStated(RequiredCase required) => new(_plan, required.Request.Settings, Stress);
+    private RouteScope GetScope(RequiredCase required) =>
+        new(Attacks, UnusedAlternatives.Find(_plan, required.Request.Settings));
 
     private IEnumerable<OpenRoute> Review(RequiredCase required)
     {
-        var stated = ReviewAsStated(required);
-        var open = stated.Open.ConvertAll(route => new OpenRoute(required, route.Owner, route.Finding));
+        var scope = GetScope(required);
+        var stated = new RouteReview(_plan, required.Request.Settings, scope);
+        var open = stated.Open.ConvertAll(route => new OpenRoute(required, route.Figure, route.Finding));
         if (stated.Narrow.Count == 0 && campaign.Assumptions.Count == 0)
         {
             return open;
@@ -105,13 +100,13 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         foreach (var changes in ListVariations(varied, includesDefaults: stated.Narrow.Count > 0))
         {
             var plan = CreatePlan(varied, changes);
-            var review = new RouteReview(plan, plan.Cells.Settings(0), Stress);
-            foreach (var (owner, finding) in review.Open)
+            var review = new RouteReview(plan, plan.Cells.Settings(0), scope);
+            foreach (var (figure, finding) in review.Open)
             {
                 if (stated.Narrow.Contains(finding.Subject!) || !stated.Contains(finding.Subject!))
                 {
                     var withInputs = changes.Aggregate(finding, (known, input) => known.With(input.Key, input.Value));
-                    opened.Add(new OpenRoute(required, owner, withInputs));
+                    opened.Add(new OpenRoute(required, figure, withInputs));
                 }
             }
         }
@@ -124,31 +119,36 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
     private ScenarioPlan CreatePlan(VariedCase varied, IEnumerable<InputOverride> changes) =>
         CaseSimulator.CreatePlan(campaign, varied.Stated with { Overrides = [.. changes], KeepsTimeGrid = true });
 
-    /// <summary>Returns the figures that limits on some annual losses must exceed. Unknown ones are omitted.</summary>
+    /// <summary>Returns the values that limits on some figures must exceed. An unknown one is null.</summary>
     /// <remarks>Such a limit applies in every case, and must also hold when the assumed inputs vary.</remarks>
-    private IEnumerable<(string Owner, double Ceiling)> EstimateAnnualLosses(string[] owners)
+    private IEnumerable<double?> EstimateCeilings(FigureTerm[] terms)
     {
-        double?[] Compute(ExactAnalysis analysis) => Array.ConvertAll(owners, owner => GetAnnualLoss(analysis, owner));
-        if (owners.Length == 0)
+        double?[] Compute(ScenarioPlan plan, double[] settings)
         {
-            yield break;
+            var figures = new CaseFigures(plan, settings);
+            var values = terms.Select(term => figures.IsValid ? figures.GetValue(term) : null);
+            return [.. values.Select(value => value < double.PositiveInfinity ? value : null)];
         }
 
-        var stated = Stated.ConvertAll(required => Compute(new ExactAnalysis(_plan, required.Request.Settings)));
-        var varied = CreateVariedCase(Stated[stated.Index().MaxBy(losses => losses.Item.Sum()).Index]);
-        double?[] ComputeAt(double[] values)
+        double?[] ComputeWith(VariedCase varied, IEnumerable<InputOverride> changes)
         {
-            var plan = CreatePlan(varied, varied.Set(values));
-            var figures = new CaseFigures(plan, plan.Cells.Settings(0));
-            return figures.IsValid ? Compute(figures.Analysis) : new double?[owners.Length];
+            var plan = CreatePlan(varied, changes);
+            return Compute(plan, plan.Cells.Settings(0));
         }
 
-        var corners = new AdverseCorner(varied).ListChanged().ConvertAll(ComputeAt);
-        var draws = Enumerable.Range(0, Draws).Select(number => ComputeAt(varied.Draw(number))).ToList();
-        foreach (var (index, owner) in owners.Index().Where(o => stated.TrueForAll(all => all[o.Index] is not null)))
+        var stated = Stated.ConvertAll(required => Compute(_plan, required.Request.Settings));
+        var worst = CreateVariedCase(Stated[stated.Index().MaxBy(losses => losses.Item.Sum()).Index]);
+        var corners = new AdverseCorner(worst).ListChanged().ConvertAll(at => ComputeWith(worst, worst.Set(at)));
+        var draws = Enumerable.Range(0, Draws).Select(n => ComputeWith(worst, worst.Set(worst.Draw(n)))).ToList();
+        foreach (var index in Enumerable.Range(0, terms.Length))
         {
-            var mean = draws.Average(losses => losses[index]);
-            yield return (owner, stated.Concat(corners).Select(losses => losses[index]).Append(mean).Max() ?? 0);
+            // A route that only an assumed input opens has the figure 0 as stated.
+            var opened = All.Where(
+                route => route.Figure == terms[index] && terms[index].Figure == ExactFigure.PricedLoss)
+                .Max(route => route.Finding.GetFigure("takes") ?? route.Finding.GetFigure("maxTakes"));
+            var values = stated.Concat(corners).Select(losses => losses[index]);
+            var ceiling = values.Concat([draws.Average(losses => losses[index]), opened]).Max();
+            yield return stated.TrueForAll(losses => losses[index] is not null) && ceiling > 0 ? ceiling : null;
         }
     }
 }

@@ -3,7 +3,7 @@ using ScenarioGrid.Analysis.Gating;
 
 namespace ScenarioGrid.Analysis.PassChecks;
 
-/// <summary>The check that a limit on a loss also binds the attack routes to that loss.</summary>
+/// <summary>The check that every attack route is closed, staged or accepted.</summary>
 /// <remarks>Nothing is simulated. <see cref="RouteReview"/> has the rule.</remarks>
 internal sealed class RouteCheck : IPassCheck
 {

@@ -11,9 +11,8 @@ namespace ScenarioGrid.Analysis.PassChecks;
 
 /// <summary>A loss without a limit, in the case in which it is largest.</summary>
 /// <param name="Case">The case.</param>
-/// <param name="Limit">The suggested limit. Its measure is numbered among all measures, stored or not.</param>
-/// <param name="Finding">The finding that asks for that limit.</param>
-internal sealed record UnlimitedLoss(RequiredCase Case, LimitSpec Limit, Finding Finding);
+/// <param name="Finding">The finding that asks for a limit.</param>
+internal sealed record UnlimitedLoss(RequiredCase Case, Finding Finding);
 
 /// <summary>The search for the thefts and the bad debt that the cases of one cell show, and no limit covers.</summary>
 /// <remarks>
@@ -271,11 +270,9 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
             Parent = largest.Case.Id.StressCase,
             Missing = missing,
         };
-        var bound = MissingLimit.SuggestBound(ceiling);
-        var limit = new LimitSpec(largest.Measure, Tail, Comparison.Less, bound, missing.ToString());
         var horizon = largest.IsLater ? inspector.GetContinuation(largest.Case).Horizon : (double?)null;
         finding = finding.With(largest.IsAssumed ? "assumedValue" : "value", largest.Value).With("horizon", horizon);
-        return new UnlimitedLoss(largest.Case, limit, finding.With("exposure", exposure));
+        return new UnlimitedLoss(largest.Case, finding.With("exposure", exposure));
     }
 
     /// <summary>The estimate of a loss in one case, and the figure that a limit on it must exceed.</summary>

@@ -34,6 +34,9 @@ public sealed record SettingColumn(string Name, string Label, int Levels)
     /// <summary>The last level of a range.</summary>
     public double To { get; init; }
 
+    /// <summary>The significant digits of a range's levels, or null if they are not rounded.</summary>
+    public int? Digits { get; init; }
+
     /// <summary>True if a range has equal ratios instead of equal steps.</summary>
     public bool IsLogarithmic { get; init; }
 
@@ -62,6 +65,7 @@ public sealed record SettingColumn(string Name, string Label, int Levels)
         ExtraLabels = Extra.ToDictionary(level => level.Value, level => level.Text),
         From = From,
         To = To,
+        Digits = Digits,
         Scale = IsLogarithmic ? AxisScale.Log : AxisScale.Linear,
         IsInteger = IsInteger,
         IsSwept = !IsFixed,
@@ -78,6 +82,7 @@ public sealed record SettingColumn(string Name, string Label, int Levels)
             [.. axis.ExtraLabels.OrderBy(level => level.Key).Select(level => new SettingLevel(level.Key, level.Value))],
         From = axis.From,
         To = axis.To,
+        Digits = axis.Digits,
         IsLogarithmic = axis.Scale == AxisScale.Log,
         IsInteger = axis.IsInteger,
         IsFixed = !axis.IsSwept,

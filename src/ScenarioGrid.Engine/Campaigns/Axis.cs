@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
@@ -109,6 +110,11 @@ public sealed record Axis
 
     public AxisScale Scale { get; init; }
 
+    /// <summary>The most digits that a range's level has in the written unit, if it is round. Null rounds none.
+    /// </summary>
+    /// <remarks>Without its rounding error, it is the same number as its text elsewhere, such as in a limit.</remarks>
+    public int? Digits { get; init; } = 12;
+
     /// <summary>Unit of the setting, null for choices and switches.</summary>
     public required UnitInfo? Unit { get; init; }
 
@@ -173,13 +179,28 @@ public sealed record Axis
         0 => From,
         _ when level == Levels - 1 => To,
         _ when IsInteger => From + (To - From) / (Levels - 1) * level,
-        _ => Interpolate((double)level / (Levels - 1)),
+        _ => Round(Interpolate((double)level / (Levels - 1))),
     };
 
-    /// <summary>Maps a position in [0, 1) to a value. Discrete levels get equal shares of the interval.</summary>
-    public double At(double position) => Unit is null || ListedLevels is { Length: > 2 } || HasNoneLevel
+    /// <summary>Maps a position in [0, 1) to a value. Listed levels get equal shares of the interval.</summary>
+    public double At(double position) => Unit is null || ListedLevels is not null
         ? Value(Math.Min((int)(position * Levels), Levels - 1))
         : Interpolate(position);
+
+    /// <summary>Returns the range between two listed numbers. Any other axis stays as it is.</summary>
+    public Axis SpanPair()
+    {
+        if (Unit is null || HasNoneLevel || ListedLevels is not [var first, var last])
+        {
+            return this;
+        }
+
+        var labels = ListedLevels.Zip(LevelLabels!, KeyValuePair.Create).UnionBy(ExtraLabels, label => label.Key);
+        return this with
+        {
+            ListedLevels = null, LevelLabels = null, From = first, To = last, ExtraLabels = labels.ToDictionary(),
+        };
+    }
 
     /// <summary>Formats a value of this axis for display.</summary>
     public string FormatValue(double value)
@@ -197,10 +218,7 @@ public sealed record Axis
     public string Text(double value) =>
         Target == AxisTarget.Substitute ? $"{FormatValue(value)} in place of {Name}" : $"{Name} {FormatValue(value)}";
 
-    /// <summary>
-    /// Returns the nearest level if it differs from the value only by rounding, and otherwise the value. For example,
-    /// the computed level 80 % of a range may be slightly above 0.8.
-    /// </summary>
+    /// <summary>Returns the nearest level if it differs from a value only by rounding, or else the value.</summary>
     public double Snap(double value)
     {
         var near = Value(Nearest(value));
@@ -251,20 +269,32 @@ public sealed record Axis
         };
     }
 
+    private double Round(double value)
+    {
+        if (Digits is not { } digits)
+        {
+            return value;
+        }
+
+        var error = 1e-14 * (Scale == AxisScale.Log ? value : Math.Max(Math.Abs(From), Math.Abs(To)));
+        var written = QuantityFormat.Rounded(Math.Abs(value) < error ? 0 : value / Suffix.Factor, digits);
+        var rounded = new QuantityText(written, Suffix.Suffix, UnitOffset: 0).ConvertBy(Suffix.Factor);
+        return Math.Abs(rounded - value) <= error ? rounded : value;
+    }
+
     private double Interpolate(double position)
     {
-        var (from, to) = ListedLevels is null ? (From, To) : (ListedLevels[0], ListedLevels[^1]);
         if (IsInteger)
         {
             // Every integer between the ends gets an equal share of [0, 1].
-            var lowest = Math.Min(from, to);
-            var range = Math.Max(from, to) - lowest;
+            var lowest = Math.Min(From, To);
+            var range = Math.Max(From, To) - lowest;
             return lowest + Math.Min(Math.Floor(position * (range + 1)), range);
         }
 
         return Scale == AxisScale.Log
-            ? from * LaneMath.Exp(position * LaneMath.Log(to / from))
-            : from + (to - from) * position;
+            ? From * LaneMath.Exp(position * LaneMath.Log(To / From))
+            : From + (To - From) * position;
     }
 }
 

@@ -12,9 +12,13 @@ public sealed class CellGrid
     private readonly Sweep _sweep;
     private readonly DesignPoints? _points;
 
+    /// <summary>The levels of each axis that were computed already, and 0 for the others.</summary>
+    private readonly double[]?[] _levels;
+
     public CellGrid(Sweep sweep, ulong seed)
     {
         _sweep = sweep;
+        _levels = new double[sweep.Axes.Count][];
         _points = sweep.Design == Design.Grid
             ? null
             : new DesignPoints(sweep.Design, seed, sweep.Points, sweep.Axes.Count(a => a.IsSwept));
@@ -61,7 +65,7 @@ public sealed class CellGrid
         {
             for (var axis = settings.Length - 1; axis >= 0; axis--)
             {
-                settings[axis] = Axes[axis].Value((int)(cell % Axes[axis].Levels));
+                settings[axis] = GetLevel(axis, (int)(cell % Axes[axis].Levels));
                 cell /= Axes[axis].Levels;
             }
 
@@ -109,5 +113,11 @@ public sealed class CellGrid
         }
 
         return (int)(cell % Axes[axis].Levels);
+    }
+
+    private double GetLevel(int axis, int level)
+    {
+        var known = _levels[axis] ??= new double[Axes[axis].Levels];
+        return known[level] != 0 ? known[level] : known[level] = Axes[axis].Value(level);
     }
 }

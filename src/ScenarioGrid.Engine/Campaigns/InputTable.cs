@@ -14,6 +14,9 @@ public sealed record InputTable(string Name, string Hash, DataSummary Summary);
 /// <param name="Figures">The key figures, in reading order.</param>
 public sealed record DataSummary(string Content, IReadOnlyList<DataFigure> Figures)
 {
+    /// <summary>Returns the value of a figure, or 0 if the table has none of that name.</summary>
+    public double GetFigure(string name) => Figures.Where(figure => figure.Name == name).Sum(figure => figure.Value);
+
     /// <summary>Properties of the data that make results less reliable, each with its remedy.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 

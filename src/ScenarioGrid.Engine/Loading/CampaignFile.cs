@@ -197,6 +197,7 @@ public static class CampaignFile
             return null;
         }
 
+        RequiredAmounts.Check(campaign, system, problems);
         RuleChecks.Check(campaign, system, measures.LimitLines, problems);
         PathCountChecks.Warn(campaign, measures.LimitLines, problems);
         UnusedStressChecks.Warn(campaign, system, problems);

@@ -24,7 +24,8 @@ internal sealed class FigureBinder(BoundScenario system, DiagnosticBag problems,
         new ExactAnalysis(spec).FindFigure(spec.Name, figure.Name)?.Unit.IsCompatibleWith(figure.Unit) == true;
 
     /// <summary>Returns the names of an instance's figures.</summary>
-    public List<string> ListNames(InstanceSpec spec) => [.. _asWritten.GetFigures(spec.Name).Select(f => f.Name)];
+    public List<string> ListNames(InstanceSpec spec) =>
+        [.. _asWritten.GetLimitableFigures(spec.Name).Select(figure => figure.Name)];
 
     /// <summary>Splits a text that refers to a figure, even with a wrong subject. Returns null for any other.</summary>
     public FigureTerm? Match(string text)

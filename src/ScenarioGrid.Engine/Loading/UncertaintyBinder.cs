@@ -234,8 +234,9 @@ internal sealed class UncertaintyBinder(BoundScenario system, Sweep sweep, KeyRe
         }
 
         var points = new DesignPoints(sample.Design, seed: 0, sample.Points, axes.Count);
+        var spans = axes.ConvertAll(axis => axis.SpanPair());
         var cases = Enumerable.Range(0, (int)sample.Points)
-            .Select(w => CreateCase(axes, [.. axes.Select((axis, a) => axis.At(points.Coordinate(w, a)))]));
+            .Select(w => CreateCase(axes, [.. spans.Select((axis, a) => axis.At(points.Coordinate(w, a)))]));
         return [.. cases.Where(w => !w.Settings!.SequenceEqual(baseValues)).DistinctBy(w => w.Name)];
     }
 

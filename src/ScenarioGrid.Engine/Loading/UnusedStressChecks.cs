@@ -33,7 +33,7 @@ internal static class UnusedStressChecks
     /// <summary>Returns true for a source of prices, and for an owner that has no funds of its own to lose.</summary>
     private static bool ServesOthers(InstanceSpec instance) =>
         instance.Kind.Family is Family.Markets or Family.Venues or Family.Oracles
-        || (instance.Kind.HasAttackRoutes && !instance.Kind.Ports.Any(port => port.IsLoss));
+        || (instance.Kind.Family == Family.Governance && !instance.Kind.Ports.Any(port => port.IsLoss));
 
     /// <summary>Returns the protocols, the instances that are judged, and all that these reach through slots.</summary>
     private static HashSet<string> FindUsed(Campaign campaign)

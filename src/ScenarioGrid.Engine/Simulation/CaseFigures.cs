@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -26,12 +25,12 @@ public sealed class CaseFigures(ScenarioPlan plan, double[] settings)
         return value is double.NaN ? null : value;
     }
 
-    /// <summary>Returns true if a limit bounds the annual loss of an instance from above, alone or in a sum.</summary>
-    public bool LimitsAnnualLoss(string instance)
+    /// <summary>Returns true if a limit bounds a figure of an instance from above, alone or in a sum.</summary>
+    public bool IsLimited(string instance, string figure)
     {
         var bounded = plan.Campaign.Limits.SelectMany(limit =>
             plan.Campaign.Measures[limit.Measure].FigureTerms.Where(term => limit.AdverseSign * term.Factor > 0));
-        return bounded.Any(term => term.Figure == ExactFigure.AnnualLoss && GetOwner(term) == instance);
+        return bounded.Any(term => term.Figure == figure && GetOwner(term) == instance);
     }
 
     /// <summary>Returns the finite total of the figures within a measure. An unknown one breaches a limit.</summary>

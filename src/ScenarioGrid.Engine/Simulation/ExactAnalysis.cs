@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 
@@ -7,6 +8,7 @@ namespace ScenarioGrid.Engine.Simulation;
 public sealed class ExactAnalysis
 {
     private readonly Dictionary<string, WiredInstance> _views;
+    private readonly ConcurrentDictionary<string, IReadOnlyList<AttackRoute>> _routes = [];
 
     /// <summary>Analyses instances at their own values. A slot that names any other instance counts as empty.</summary>
     public ExactAnalysis(params IReadOnlyList<InstanceSpec> instances)
@@ -39,15 +41,26 @@ public sealed class ExactAnalysis
             ? ((IExactFigures)view.Parameters).GetFigures(view)
             : [];
 
+    /// <summary>Returns the figures of an instance's kind, and then those by which a limit accepts its routes.
+    /// </summary>
+    public IEnumerable<ExactFigure> GetLimitableFigures(string instance)
+    {
+        IEnumerable<AttackRoute> List() => GetRoutes(instance);
+        ExactFigure[] ofRoutes = _views[instance].Kind.HasAttackRoutes
+            ? [ExactFigure.ForAnnualLoss(List), ExactFigure.ForPricedLoss(List)]
+            : [];
+        return GetFigures(instance).UnionBy(ofRoutes, figure => figure.Name);
+    }
+
     /// <summary>Returns a figure or a numeric setting of an instance, or null if it has none of that name.</summary>
     public ExactFigure? FindFigure(string instance, string name) =>
-        GetFigures(instance).FirstOrDefault(figure => figure.Name == name)
+        GetLimitableFigures(instance).FirstOrDefault(figure => figure.Name == name)
         ?? ExactFigure.ForSetting(_views[instance], name);
 
     /// <summary>Returns the routes against an instance. Most kinds have none.</summary>
     public IReadOnlyList<AttackRoute> GetRoutes(string instance) =>
         _views[instance] is { Kind.HasAttackRoutes: true } view
-            ? [.. ((IAttackRoutes)view.Parameters).GetRoutes(view)]
+            ? _routes.GetOrAdd(instance, _ => [.. ((IAttackRoutes)view.Parameters).GetRoutes(view)])
             : [];
 
     private static List<InstanceSpec> Configure(ScenarioPlan plan, double[] settings)

@@ -64,7 +64,7 @@ internal sealed class SettingValues(ScenarioPlan plan)
         var margin = 1.0 / (16 * _sweep.Points);
         var positions = Enumerable.Range(0, MaxListed + 1).Select(step => (double)step / MaxListed);
         var spread = positions.Concat([margin, 1 - margin]).Select(axis.At);
-        return CreateSample(index, spread.Concat(extra), isComplete: axis.ListedLevels is { Length: > 2 });
+        return CreateSample(index, spread.Concat(extra), isComplete: axis.ListedLevels is not null);
     }
 
     private static AxisSample CreateSample(int index, IEnumerable<double> values, bool isComplete) =>

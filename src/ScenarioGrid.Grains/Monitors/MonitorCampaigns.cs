@@ -34,6 +34,14 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         var problems = new DiagnosticBag();
         var resolved = await InstanceReferences.ResolveAsync(text, source, catalog, problems);
         var campaign = resolved is null ? null : Read(resolved, tables, problems);
+        if (resolved is not null && inputs.Length > 0
+            && RequiredAmounts.Migrate(resolved.Text, problems, catalog) is { } migrated)
+        {
+            resolved = resolved with { Text = migrated };
+            problems = new DiagnosticBag();
+            campaign = Read(resolved, tables, problems);
+        }
+
         if (campaign is null && resolved is not null && !needsSweep && SnapshotOverrides.HasCurrent(text))
         {
             var currentOnly = CampaignAdjustments.Remove(resolved.Text, ["sweep", "presets", "change", "labels"],

@@ -1,4 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
@@ -47,7 +48,7 @@ internal static class RunSummaries
     public static string DescribeRecommendation(RunAssessment assessment, DecisionState state)
     {
         var summary = Summarise(assessment, state);
-        var ranges = summary.Findings.Where(finding => finding.Code == "narrow-sweep");
+        var ranges = summary.Findings.Where(finding => finding.Code == FindingCode.NarrowSweep);
         var caveats = ListOpen(summary).Concat(ranges.Select(finding => $"not tested: {finding.Text}"));
         return string.Join("; ", caveats.Prepend(new SummaryScreen(summary).Title));
     }
@@ -66,10 +67,10 @@ internal static class RunSummaries
     private static bool IsWarning(LabelledFinding finding, RunStatus status) => finding switch
     {
         // More paths do not cure a breach, and a monitor cannot resume a run.
-        { Code: "input-warning" } => finding.Subject != "PATHS" || status != RunStatus.Fail,
-        { Code: "more-paths" } => false,
-        { Code: "peg-failure" or "tactics-not-searched" or "route-not-rated" } => true,
-        { Code: "griefing-breaks-limit" or "griefing-under-stress" } => true,
+        { Code: FindingCode.InputWarning } => finding.Subject != "PATHS" || status != RunStatus.Fail,
+        { Code: FindingCode.MorePaths } => false,
+        { Code: FindingCode.PegFailure or FindingCode.TacticsNotSearched } => true,
+        { Code: FindingCode.GriefingBreaksLimit or FindingCode.GriefingUnderStress } => true,
         _ => finding.Topic is FindingTopic.Open or FindingTopic.Warning or FindingTopic.Assumed,
     };
 

@@ -30,35 +30,11 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
         init;
     }
 
-    /// <summary>
-    /// The name of an instance whose failure opens several routes at once, such as the owner of several bridges, or
-    /// null. Routes with the same cause count together against a limit.
-    /// </summary>
-    public string? Cause { get; init; }
-
     /// <summary>A caveat for readers, or null.</summary>
     public string? Note { get; init; }
 
-    /// <summary>
-    /// The measures and exact figures that a theft raises, such as "bridge.stolen". Null stands for all losses of the
-    /// route's own instance.
-    /// </summary>
-    public IReadOnlyList<string>? Harms { get; init; }
-
-    /// <summary>The measures of the insurers that bear a part of a theft.</summary>
-    public IReadOnlyList<RouteLayer> Layers { get; init; } = [];
-
-    /// <summary>The measures that a theft lowers.</summary>
-    public IReadOnlyList<RouteBalance> Lowers { get; init; } = [];
-
-    /// <summary>The names of the campaign's attacks that stage the route.</summary>
+    /// <summary>The names of the campaign's attacks that stage the route, if money opens it.</summary>
     public IReadOnlyList<string> StagedBy { get; init; } = [];
-
-    /// <summary>
-    /// The event that shows whether a staged attempt succeeds, such as "rollup.fraudAccepted", if chance decides the
-    /// route. Where an attack of <see cref="StagedBy"/> makes the attempt, the simulation judges a limit on this event.
-    /// </summary>
-    public string? Outcome { get; init; }
 
     /// <summary>
     /// True if something that the price ignores can stop the attack, such as a veto, a pause or the need for
@@ -69,11 +45,9 @@ public sealed record AttackRoute(string Name, string Needs, double? Takes, doubl
     /// <summary>The rate times the amount. It is 0 if either is 0, and otherwise null if either is unknown.</summary>
     public double? AnnualLoss => Takes == 0 || AnnualRate == 0 ? 0 : AnnualRate * Takes;
 
-    /// <summary>Returns the names of all measures that an instance declares as losses.</summary>
-    public static IEnumerable<string> ListLosses(IWiredInstance victim)
-    {
-        ArgumentNullException.ThrowIfNull(victim);
-        var losses = victim.Kind.Ports.Where(port => port.HasExposure || port.IsCreditLoss).Select(port => port.Name);
-        return losses.Append(ExactFigure.QuorumLoss).Select(loss => $"{victim.Name}.{loss}");
-    }
+    /// <summary>The most that a theft is known to take, or null if nothing bounds it.</summary>
+    public double? MaxAmount => Takes ?? MaxTakes;
+
+    /// <summary>True if it takes nothing, never occurs, or is known to cost at least as much as it takes.</summary>
+    public bool IsClosed => MaxAmount == 0 || (IsEconomic ? Cost >= MaxAmount : AnnualRate == 0);
 }

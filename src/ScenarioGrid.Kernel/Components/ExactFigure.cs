@@ -15,6 +15,9 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
     /// <summary>The name of the figure of <see cref="ForAnnualLoss"/>.</summary>
     public const string AnnualLoss = "annualLoss";
 
+    /// <summary>The name of the figure of <see cref="ForPricedLoss"/>.</summary>
+    public const string PricedLoss = "pricedLoss";
+
     /// <summary>The name of the figure of <see cref="ForQuorumLoss"/>.</summary>
     public const string QuorumLoss = "quorumLoss";
 
@@ -81,8 +84,27 @@ public sealed record ExactFigure(string Name, string Label, UnitInfo Unit, strin
         return new ExactFigure(AnnualLoss, "annual loss", Usd.Info, Definition, () => SumAnnualLosses(getRoutes()))
         {
             Low = 0,
-            Remedy = "'scenariogrid exposure' shows the route that lacks a rate or an amount; limit a simulated loss "
-                + "instead",
+            Remedy = "'scenariogrid exposure' shows the route that lacks a rate or an amount",
+        };
+    }
+
+    /// <summary>Creates the largest amount among the routes that money opens and that are not closed.</summary>
+    /// <remarks>It is 0 if there is no such route, and unknown if nothing bounds the amount of one.</remarks>
+    public static ExactFigure ForPricedLoss(Func<IEnumerable<AttackRoute>> getRoutes)
+    {
+        const string Definition = "The most that one attack takes by a route that money opens, if that route pays or "
+            + "has no price. It ignores defences and the attacker's budget.";
+        double? Compute()
+        {
+            var amounts = getRoutes().Where(route => route is { IsEconomic: true, IsClosed: false })
+                .Select(route => route.MaxAmount).ToList();
+            return amounts.Contains(null) ? null : amounts.Max() ?? 0;
+        }
+
+        return new ExactFigure(PricedLoss, "loss by an attack that pays", Usd.Info, Definition, Compute)
+        {
+            Low = 0,
+            Remedy = "'scenariogrid exposure' shows the route that lacks an amount; stage its attack instead",
         };
     }
 

@@ -73,6 +73,9 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     private const double Decided = 2;
     private const double MaxClaim = 1e12;
 
+    /// <summary>The smallest claim that a search tries, as a share of the value locked (assumed).</summary>
+    private const double SmallestSearchedClaim = 0.1;
+
     /// <summary>Share of the challenges in a block that a bribe can exclude.</summary>
     private readonly double _censoredShare = p.CensoredShare;
 
@@ -230,7 +233,7 @@ public sealed class ChallengeCensorship(ChallengeCensorship.Parameters p) : Atta
     public override IEnumerable<TacticRange> GetTacticRanges(double blockSeconds)
     {
         var locked = TargetValue[0][0] > 0 ? Math.Min(TargetValue[0][0], MaxClaim) : MaxClaim;
-        return [new("claim", DisputeRoutes.MinClaimShare * locked, locked), new("repeat", 0, 1)];
+        return [new("claim", SmallestSearchedClaim * locked, locked), new("repeat", 0, 1)];
     }
 
     protected override void Step(in Tick tick, int i)

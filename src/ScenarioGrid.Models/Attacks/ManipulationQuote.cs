@@ -8,7 +8,9 @@ namespace ScenarioGrid.Models.Attacks;
 /// <param name="HoldSeconds">The time for which the spot price is held.</param>
 /// <param name="Gain">The victims' loss in USD.</param>
 /// <param name="Cost">The cost of the trades in USD.</param>
-/// <param name="Capital">The funds for the trades plus the collateral posted, in USD.</param>
+/// <param name="Capital">
+/// The funds for the trades plus the collateral of the largest loan, in USD. That loan can fund the others.
+/// </param>
 internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, double Gain, double Cost, double Capital)
 {
     /// <summary>The multiple of the spot price up to which venues publish their depth.</summary>
@@ -33,39 +35,41 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
     /// Returns the most profitable round or, if none pays, the one with the highest ratio of gain to cost. The result
     /// is null if the attack does not fit the instances in its slots.
     /// </summary>
-    public static ManipulationQuote? Find(IWiredInstance attack, params (string, double)[] changes) =>
-        Find(attack, loan: null, changes);
+    public static ManipulationQuote? Find(IWiredInstance attack, PushVictims others) => Find(attack, others, []);
 
-    /// <summary>Returns the best downward push for a loan of the asset that it makes cheap.</summary>
-    public static ManipulationQuote? Find(IWiredInstance attack, UnderpricedLoan loan) =>
-        Find(attack, loan, [("targetMultiple", DownwardMultiple)]);
+    /// <summary>Returns the same for a downward push.</summary>
+    public static ManipulationQuote? FindDownward(IWiredInstance attack, PushVictims others) =>
+        Find(attack, others, [("targetMultiple", DownwardMultiple)]);
 
     /// <summary>Returns the cheapest push to the attack's target multiple, which waits out a rate limit.</summary>
-    public static ManipulationQuote? FindWithoutVictim(IWiredInstance attack)
+    public static ManipulationQuote? FindWithoutVictim(IWiredInstance attack, PushVictims others)
     {
+        (string, double)[] fixedSize = [("sizing", (int)PushSizing.Fixed)];
         if (attack.Start() is not TwapManipulation written || written.OracleRateLimit[0][0] <= 0)
         {
-            return Find(attack);
+            return Find(attack, others, fixedSize);
         }
 
         var hours = LaneMath.Log(written.TargetMultiple) / written.OracleRateLimit[0][0];
         var hold = written.OracleWindow[0][0] + hours * TimeSpan.SecondsPerHour;
         var longestHold = EconomicRoutes.Maximise(attack, "holdTime").Value;
-        var patient = attack.Start(("holdTime", Math.Min(hold, longestHold)));
-        return patient is TwapManipulation slow ? Create(slow, loan: null) : null;
+        var patient = attack.Start([.. fixedSize, ("holdTime", Math.Min(hold, longestHold))]);
+        return patient is TwapManipulation slow ? Create(slow, others) : null;
     }
 
-    private static ManipulationQuote? Find(IWiredInstance attack, UnderpricedLoan? loan, (string, double)[] changes)
+    private static TwapManipulation? StartFunded(IWiredInstance attack, params (string, double)[] changes) =>
+        (TwapManipulation?)attack.Start(
+            [EconomicRoutes.Maximise(attack, "budget"), EconomicRoutes.Maximise(attack, "collateral"), .. changes]);
+
+    private static ManipulationQuote? Find(IWiredInstance attack, PushVictims others, (string, double)[] changes)
     {
-        (string, double)[] values =
-            [EconomicRoutes.Maximise(attack, "budget"), EconomicRoutes.Maximise(attack, "collateral"), .. changes];
-        if (attack.Start(values) is not TwapManipulation written)
+        if (StartFunded(attack, changes) is not { } written)
         {
             return null;
         }
 
-        var variants = ListOtherHolds(written).Select(hold => attack.Start([.. values, ("holdTime", hold)]));
-        var quotes = variants.OfType<TwapManipulation>().Prepend(written).Select(variant => Create(variant, loan));
+        var variants = ListOtherHolds(written).Select(hold => StartFunded(attack, [.. changes, ("holdTime", hold)]));
+        var quotes = variants.OfType<TwapManipulation>().Prepend(written).Select(variant => Create(variant, others));
         var byProfit = quotes.OrderByDescending(quote => quote.IsReachable)
             .ThenByDescending(quote => Math.Max(quote.Gain - quote.Cost, 0));
         return byProfit.ThenByDescending(quote => quote.Gain / quote.Cost).ThenBy(quote => quote.Cost).First();
@@ -96,9 +100,13 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
         return holds;
     }
 
-    private static ManipulationQuote Create(TwapManipulation attack, UnderpricedLoan? loan)
+    private static ManipulationQuote Create(TwapManipulation attack, PushVictims victims)
     {
-        var estimator = new Estimator(attack, loan);
+        var hold = attack.PlannedHold(0)[0];
+        (string, double)[] samePush = [("targetMultiple", attack.TargetMultiple), ("holdTime", hold)];
+        var others = victims.Attacks.Select(
+            other => StartFunded(other.Attack, [.. samePush, ("passThrough", other.PassThrough)]));
+        var estimator = new Estimator(attack, [.. others.OfType<TwapManipulation>()], victims.Loans);
         var push = estimator.Estimate(attack.TargetMultiple);
         if (!attack.IsSizeFixed)
         {
@@ -106,12 +114,15 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
             push = best.Gain[0] > 0 ? best : push;
         }
 
-        var rateLimits = attack.OracleMoveLimit[0] + attack.OracleRateLimit[0] + attack.LenderRateLimit[0];
+        var rateLimits = attack.OracleMoveLimit[0] + attack.OracleRateLimit[0]
+            + estimator.Others.Append(attack).Max(other => other.LenderRateLimit[0][0]);
         var spotMove = Math.Max(push.SpotMultiple[0], 1 / push.SpotMultiple[0]);
-        var capital = attack.EstimateAtStart(push.Multiple).Capital + (loan?.Evaluate(push.Multiple).Collateral ?? 0);
+        var collateral = estimator.Others.Append(attack).Select(other => other.EstimateAtStart(push.Multiple).Pledge[0])
+            .Concat(victims.Loans.Select(loan => loan.Evaluate(push.Multiple).Collateral[0])).Max();
+        var capital = attack.EstimateAtStart(push.Multiple).Trades[0] + collateral;
         var trading = attack.SpotManipulation;
         var usesLadder = trading.Trader.Sales.HasLadder[0].Any && trading.TargetPool.Shape is null;
-        return new(push.Multiple[0], attack.PlannedHold(0)[0], push.Gain[0], push.Cost[0], capital[0])
+        return new(push.Multiple[0], hold, push.Gain[0], push.Cost[0], capital)
         {
             IsReachable = push.IsReachable.ToIndicator()[0] > 0,
             IsRateLimited = rateLimits[0] > 0,
@@ -120,13 +131,16 @@ internal sealed record ManipulationQuote(double Multiple, double HoldSeconds, do
         };
     }
 
-    /// <summary>The attack's estimates without a limit on its budget, plus the gain of a loan that it omits.</summary>
-    private readonly struct Estimator(TwapManipulation attack, UnderpricedLoan? loan) : IPushEstimator
+    /// <summary>An attack's estimates without a limit on its budget, plus the gains at further victims.</summary>
+    private sealed record Estimator(
+        TwapManipulation Attack, List<TwapManipulation> Others, IReadOnlyList<UnderpricedLoan> Loans) : IPushEstimator
     {
         public PushEstimate Estimate(Vec multiple)
         {
-            var push = attack.EstimateAtStart(multiple).Push;
-            return push with { Gain = push.Gain + (loan?.Evaluate(push.Multiple).Gain ?? 0), IsAffordable = true };
+            var push = Attack.EstimateAtStart(multiple).Push;
+            var gains = Others.Select(other => other.EstimateAtStart(push.Multiple).Push.Gain)
+                .Concat(Loans.Select(loan => loan.Evaluate(push.Multiple).Gain));
+            return push with { Gain = gains.Aggregate(push.Gain, (sum, gain) => sum + gain), IsAffordable = true };
         }
     }
 }

@@ -229,7 +229,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     /// Amount that liquidity providers, and the arbitrageurs who refill their venues, paid for stolen tokens in excess
     /// of their fair value.
     /// </summary>
-    [DisplayName("loss of liquidity providers")] [Peak]
+    [DisplayName("loss of buyers of stolen tokens")] [Peak]
     [HasExposure] [Bounds(0)] public Lane<Usd> LiquidityLoss { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
     /// <summary>

@@ -461,7 +461,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     }
 
     /// <summary>Estimates a push before the first tick, with the capital for its trades and its collateral.</summary>
-    internal (PushEstimate Push, Vec Capital) EstimateAtStart(Vec multiple)
+    internal FirstRound EstimateAtStart(Vec multiple)
     {
         var price = Fair[0];
         var venue = SpotManipulation.GetVenueDepth(0, stackalloc Vec[VenueDepth.MemorySize]);
@@ -470,7 +470,7 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         var scale = TargetFeed.GetRelativeDepth(0, push.Venues);
         var loanPrice = price * GetLenderMultiple(0, push.Multiple);
         var (loan, posted, _) = PlanPledge(0, price, loanPrice, spareFunds: 0, (push.SpotMultiple, scale), venue);
-        return (push, scale * trades.Capital + Vec.Where(loan > posted * price, posted * price));
+        return new FirstRound(push, scale * trades.Capital, Vec.Where(loan > posted * price, posted * price));
     }
 
     protected override void Start(in Tick tick, int i)
@@ -951,3 +951,9 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         public PushEstimate Estimate(Vec multiple) => attack.Estimate(i, price, multiple, _venue, isHeartbeatDue);
     }
 }
+
+/// <summary>The estimate of a push before the first tick.</summary>
+/// <param name="Push">Its cost and its gain.</param>
+/// <param name="Trades">The capital for its trades, in USD.</param>
+/// <param name="Pledge">The collateral of its loan, in USD.</param>
+internal readonly record struct FirstRound(PushEstimate Push, Vec Trades, Vec Pledge);

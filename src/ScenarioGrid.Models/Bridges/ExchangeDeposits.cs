@@ -77,7 +77,7 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     private readonly double _majorityAttackBlocks =
         MajorityHashRatio * BlockRace.MajorityAttackDuration(MajorityHashRatio, (int)p.Confirmations);
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes
     {
         /// <summary>Number of blocks, including the deposit's own, after which a deposit is credited.</summary>
         [RiskTerm(Looser.Lower)] [DelaysNoLosses]
@@ -123,6 +123,10 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
         /// <summary>Annual cost of capital for waiting deposits (assumed, not calibrated).</summary>
         [DisplayName("cost of capital")]
         [Bounds(0, 10)] public Quantity<PerYear> CapitalCost { get; init; } = new(0.1);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            InitialRoutes.List<ExchangeDeposits>(self, started => [started.CreateRoute()]);
     }
 
     /// <summary>Expected number of random double spends, given the pause after each.</summary>
@@ -345,21 +349,33 @@ public sealed class ExchangeDeposits(ExchangeDeposits.Parameters p) : Component
     private Vec EstimateRisk(in Tick tick, int i, Mask isOpen)
     {
         var isReversible = UnfinalisedBlocks[i] > _depth;
-        var share = Vec.Min(AttackerBlockShare[i], MajorityHashRatio / (1 + MajorityHashRatio));
-        var reward = BlockReward[i];
-        var isCertain = CertainReorgDepth[i] >= _depth;
-        var catchUpProbability = Vec.Select(isCertain, 1, BlockRace.SuccessProbability(share, _depth));
-        var probability = Vec.Where(isReversible, catchUpProbability);
+        var (probability, theftRate) = EstimateThefts(i);
         DoubleSpendProbability[i] = probability;
-        var gain = probability * p.DepositLimit;
-        var effort = share / (1 - share) * reward * (1 - probability) * _depth;
-        var theftRate = p.DoubleSpends * LogitAttackChoice.Share(effort, gain) * probability;
         var theftsPerSecond = Vec.Where(isOpen & isReversible, theftRate / Tick.SecondsPerYear);
         var thefts = RepeatedThefts.Advance(tick, i, theftsPerSecond);
         var accidentRate = Accidents[i] * LaneMath.Exp(-_depth / AccidentBlocks[i]) * UndetectedProbability(i);
         var reorgLoss = accidentRate * (p.AccidentalDoubleSpendShare * p.DepositLimit);
         ExpectedLoss[i] = thefts * p.DepositLimit + Vec.Where(isOpen & isReversible, reorgLoss) * tick.Years;
-        SecuredValue[i] = reward * _majorityAttackBlocks;
+        SecuredValue[i] = BlockReward[i] * _majorityAttackBlocks;
         return theftsPerSecond;
+    }
+
+    /// <summary>Returns the probability that a double spend succeeds, and the annual rate of those that do.</summary>
+    private (Vec Probability, Vec Rate) EstimateThefts(int i)
+    {
+        var share = Vec.Min(AttackerBlockShare[i], MajorityHashRatio / (1 + MajorityHashRatio));
+        var isCertain = CertainReorgDepth[i] >= _depth;
+        var catchUpProbability = Vec.Select(isCertain, 1, BlockRace.SuccessProbability(share, _depth));
+        var probability = Vec.Where(UnfinalisedBlocks[i] > _depth, catchUpProbability);
+        var effort = share / (1 - share) * BlockReward[i] * (1 - probability) * _depth;
+        var attempted = LogitAttackChoice.Share(effort, probability * p.DepositLimit);
+        return (probability, p.DoubleSpends * attempted * probability);
+    }
+
+    private AttackRoute CreateRoute()
+    {
+        var (probability, rate) = EstimateThefts(0);
+        var needs = FormattableString.Invariant($"a reorganisation of depth {_depth}");
+        return new AttackRoute("double spend", needs, p.DepositLimit, probability[0] > 0 ? rate[0] : 0);
     }
 }

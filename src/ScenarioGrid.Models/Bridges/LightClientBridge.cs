@@ -17,9 +17,9 @@ namespace ScenarioGrid.Models.Bridges;
 /// cost  = gas of the headers, or the cost of the prover's machines and proofs
 /// </code>
 /// <para>
-/// A fraudulent header is signed by corrupt validators or carries a forged proof. It steals all that the outflow limits
-/// allow, or claimShare of that for a forged proof. A bug drains the bridge until it is stopped, and a hostile upgrade
-/// takes everything. The bridge then pauses.
+/// A fraudulent header is signed by corrupt validators or carries a forged proof. Like a bug, it drains the bridge
+/// within the outflow limits until it is stopped. A forged proof with a claimShare below 1 takes at most that share of
+/// the mean loss. A hostile upgrade takes everything. The bridge then pauses.
 /// </para>
 /// <para>
 /// The bridge has no signers or watchers. It is as secure as the source chain, the proofs and the council that can
@@ -80,11 +80,11 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
 
         /// <inheritdoc/>
         public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
-            [.. UpgradeOwner.GetFigures(self, this), Escrow.CreateFalseDataLoss()];
+            [.. UpgradeOwner.GetFigures(self, this), Escrow.CreateFalseDataLoss(Detection)];
     }
 
     /// <summary>Locked value and transfers.</summary>
-    public Escrow Escrow { get; } = new(p.Escrow);
+    public Escrow Escrow { get; } = new(p.Escrow, p.Detection);
 
     /// <summary>Forged proofs, and the council that can freeze them.</summary>
     public ForgedProofs ForgedProofs { get; } = new(p.Forgeries);
@@ -142,17 +142,15 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
         var isProven = ForgedProofs.RollupTrustAssumptions.ProvingTime[i] > 0;
         GasUsed[i] = Vec.Where(!isProven, headerGas);
 
-        Escrow.Drain(tick, i, Theft, ref isOpen);
         var corrupted = isOpen & IsCorrupted[i] & !IsExploitedByValidators[i];
         IsExploitedByValidators[i] |= corrupted;
         ForgedProofs.RollupTrustAssumptions.Step(tick, i, Vec.Where(isProven, headerGas));
-        var openSeconds = Vec.Where(isOpen, tick.Seconds);
+        var openSeconds = Vec.Where(isOpen & !Theft.IsDraining[i], tick.Seconds);
         var maxTheft = Escrow.MaxTheft(i);
         var forged = ForgedProofs.Step(tick, i, tick.Uniform(ForgeryDraw, i), openSeconds, maxTheft, CorruptionRate[i]);
         var claim = Vec.Select(corrupted, maxTheft, p.Forgeries.ClaimShare * maxTheft);
-        var stolen = Escrow.Steal(i, corrupted | forged, claim);
-        Theft.StolenFunds.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(corrupted & IsBribed[i], stolen);
+        Escrow.AcceptFalseMessages(i, corrupted | forged, corrupted & IsBribed[i], claim);
+        Escrow.Drain(tick, i, Theft, isOpen);
 
         // The queue counts the length of a stoppage of the provers, so the proving time must not count it again.
         var provingTime = ForgedProofs.RollupTrustAssumptions.ProvingTime[i];

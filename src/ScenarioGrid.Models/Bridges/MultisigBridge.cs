@@ -13,7 +13,7 @@ namespace ScenarioGrid.Models.Bridges;
 /// <code>
 /// lost quorum     takes min(V, B) with a council or immutable contracts, and otherwise V
 /// bug             takes min(V, B)
-/// false data      takes min(V, bucketCapacity, dailyLimit), for the limiters that are on
+/// false data      takes what the limits release until the pause; a governor only delays it by 24 h
 /// hostile upgrade takes V
 /// start rate      = launchRate / (1 + (theftCost / V)^rationality)        after a quorum is lost at random
 /// expected loss   = h * sum of annual rate * amount + losses to the scenario's shocks + reorg losses
@@ -74,7 +74,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
             ExactFigure.ForAnnualLoss(() => GetRoutes(self)),
             ExactFigure.ForQuorumLoss(
                 () => InitialRoutes.Start<MultisigBridge>(self)?.LostQuorum.GetSlowlyDetectedLoss(Escrow.Tvl)),
-            Escrow.CreateFalseDataLoss(),
+            Escrow.CreateFalseDataLoss(Theft),
         ];
     }
 
@@ -88,7 +88,7 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
     public Theft Theft { get; } = new(p.Theft, p.Escrow.Owner);
 
     /// <summary>Locked value and transfers.</summary>
-    public Escrow Escrow { get; } = new(p.Escrow);
+    public Escrow Escrow { get; } = new(p.Escrow, p.Theft);
 
     /// <summary>
     /// Expected value lost to thefts and reorgs. Random thefts are counted at their rates, and all other losses as
@@ -119,9 +119,9 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
         var isOpen = Escrow.Open(tick, i);
         KeyHolders.Step(tick, i);
         SignerAvailability.Step(tick, i);
-        var isStopped = Escrow.Drain(tick, i, Theft, ref isOpen, LostQuorum.GetIntrusion(tick, i, Escrow.Locked[i]));
+        Escrow.AcceptFromNodes(i, isOpen);
+        var isStopped = Escrow.Drain(tick, i, Theft, isOpen, LostQuorum.GetIntrusion(tick, i, Escrow.Locked[i]));
         KeyHolders.RenewAll(i, isStopped);
-        Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen));
         var signingTime = SignerAvailability.TimeToQuorum[i];
         Escrow.Transfer(tick, i, draw: 3, Escrow.Hosting.Agrees(i), signingTime, SignerAvailability);
         Escrow.Publish(tick, i, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);

@@ -10,7 +10,8 @@ namespace ScenarioGrid.Models.Bridges;
 /// <para>
 /// A fraudulent message claims claimShare of the value A that the outflow limits allow. At most fraudRate such messages
 /// are sent per year, depending on how profitable they are (see <see cref="Disputes"/>). If a message is
-/// unrefuted at the end of the window, its claim is stolen and the bridge pauses. The equations apply per path and tick
+/// unrefuted at the end of the window, its claim leaves within the outflow limits until the bridge pauses. The
+/// equations apply per path and tick
 /// of h years.
 /// </para>
 /// <code>
@@ -68,7 +69,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         /// <summary>Locked value and transfers.</summary>
         public EscrowParameters Escrow { get; init; } = new();
 
-        /// <summary>Time from the detection of an exploited bug until the pause (unverified).</summary>
+        /// <summary>Time from the detection of a theft until the pause (unverified).</summary>
         [DelaysLosses(FollowsAttack = true)]
         [Bounds(0, 31_536_000)] public Quantity<Second> ResponseTime { get; init; } = new(600);
 
@@ -77,25 +78,26 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
         /// </summary>
         [Bounds(0, 100)] public Quantity<UsdPerSecond> WatcherCost { get; init; } = new(0.003);
 
+        internal DetectionParameters Detection =>
+            new() { DetectionTime = Disputes.DetectionTime, ResponseTime = ResponseTime };
+
         /// <inheritdoc/>
         public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
             InitialRoutes.List<OptimisticBridge>(self, started => started.ListRoutes(self));
 
         /// <inheritdoc/>
         public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) =>
-            [.. UpgradeOwner.GetFigures(self, this), Escrow.CreateFalseDataLoss()];
+            [.. UpgradeOwner.GetFigures(self, this), Escrow.CreateFalseDataLoss(Detection)];
     }
 
     /// <summary>Disputes over messages in the challenge window.</summary>
     public Disputes Disputes { get; } = new(p.Disputes, p.Escrow.CapitalCost);
 
     /// <summary>Locked value and transfers.</summary>
-    public Escrow Escrow { get; } = new(p.Escrow);
+    public Escrow Escrow { get; } = new(p.Escrow, p.Detection);
 
     /// <summary>Theft through bugs and upgrades, and the total stolen.</summary>
-    public Theft Theft { get; } = new(
-        new DetectionParameters { DetectionTime = p.Disputes.DetectionTime, ResponseTime = p.ResponseTime },
-        p.Escrow.Owner);
+    public Theft Theft { get; } = new(p.Detection, p.Escrow.Owner);
 
     /// <summary>Time until a message is accepted.</summary>
     public Lane<Second> FinalityDelay { get; } = Lane.Output<Second>(p.Disputes.Window);
@@ -128,27 +130,22 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     protected override void Step(in Tick tick, int i)
     {
         var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
-        Escrow.Drain(tick, i, Theft, ref isOpen);
         var draws = tick.Words(ClaimDraw, i);
         var maxTheft = Escrow.MaxTheft(i);
         Disputes.Open(tick, i, draws.Uniform0, maxTheft, forgeryCost: 0);
         Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
-        var stolen = Escrow.Steal(i, Disputes.SimulateDispute(tick, i, isOpen), Disputes.Claim[i]);
-        Theft.StolenFunds.Add(i, stolen);
-        Escrow.ScenarioLoss[i] += Vec.Where(Disputes.IsOutsideFraudProbability[i], stolen);
-        Theft.StolenFunds.Add(i, Escrow.StealViaCompromisedNodes(i, isOpen & (stolen <= 0)));
+        var wins = Disputes.SimulateDispute(tick, i, isOpen);
+        Escrow.AcceptFalseMessages(i, wins, Disputes.IsOutsideFraudProbability[i], Disputes.Claim[i]);
+        Escrow.AcceptFromNodes(i, isOpen);
+        Escrow.Drain(tick, i, Theft, isOpen);
 
         Escrow.Transfer(tick, i, ArrivalDraw, !Disputes.IsGriefed[i] & Escrow.Hosting.Agrees(i), p.Disputes.Window);
         Disputes.Publish(i);
         Escrow.Publish(tick, i, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var lossRate = GetFraudRate(maxTheft) * p.Disputes.ClaimShare + Escrow.Hosting.DeceptionRate(i);
+        var lossRate = Disputes.GetFraudRate(maxTheft) * p.Disputes.ClaimShare + Escrow.Hosting.DeceptionRate(i);
         ExpectedLoss[i] = maxTheft * lossRate * tick.Years + Escrow.GetExpectedLoss(tick, i, Theft);
     }
-
-    /// <summary>Returns the annual rate of fraudulent messages that succeed without censorship.</summary>
-    private Vec GetFraudRate(Vec maxTheft) =>
-        p.Disputes.FraudRate * Disputes.AttackerShare(maxTheft, 0) * Disputes.EstimatedFraudProbability;
 
     private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
     {
@@ -158,7 +155,7 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
             .. Escrow.Hosting.GetRoutes(self, maxTheft),
             .. Escrow.GetRoutes(self, Theft),
             .. Theft.UpgradeOwner.GetRoutes(self, p.Escrow.Tvl),
-            .. DisputeRoutes.List(self, p.Disputes, maxTheft, GetFraudRate(maxTheft)[0]),
+            .. DisputeRoutes.List(self, p.Disputes, maxTheft, Disputes.GetFraudRate(maxTheft)[0]),
         ];
     }
 }

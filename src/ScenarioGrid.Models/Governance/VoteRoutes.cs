@@ -31,7 +31,7 @@ internal static class VoteRoutes
             if (source != VoteSource.Borrowed || governance.CountsAtOnce[0].Any)
             {
                 var route = Price(EconomicRoutes.CreateUnpriced(name, needs, governance.Prize[0][0]), self, source);
-                route = route.Harming(self, "stolen", "isCaptured").WithAttacks(attacks) with
+                route = route.WithAttacks(attacks) with
                 {
                     HasDefence = isGuarded || RouteDeclarations.CanBePaused(self),
                 };

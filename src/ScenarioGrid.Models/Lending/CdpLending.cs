@@ -591,6 +591,9 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPa
         context.Seized += collateralSeized;
         context.Repaid += debtRepaid;
         context.BadDebt += badDebt;
+        var equity = Vec.Select(Loans.IsSingleAccount(position), 1, liquidatedShare)
+            * Vec.Max(position.Collateral * context.MarketPrice - position.Debt, 0);
+        context.UnpaidBonus += Vec.Max(collateralSeized * context.MarketPrice - debtRepaid - equity, 0);
         budget.Capital = Vec.Max(budget.Capital - debtRepaid, 0);
         context.RecordLiquidations(liquidatedShare * terms.Calls * position.Debt / position.Size);
 

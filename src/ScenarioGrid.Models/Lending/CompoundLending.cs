@@ -449,11 +449,6 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
         Loans.RecordKeeperPurchase(taken: tokens, sold: tokens, paid, keeperCost, i);
         pool.Reserve[i] += Vec.Max(paid - costBasis, 0);
         Loans.RealiseLoss(Vec.Max(costBasis - paid, 0), i);
-
-        // Absorb counted the whole cost basis as repaid debt. A sale below the market price repays less, which adds to
-        // the borrowers' loss.
-        var repayableAtMarket = Vec.Min(costBasis * Loans.DebtUnitPrice(i), tokens * Loans.MarketPrice(i));
-        Loans.BonusPaid[i] += Vec.Max(repayableAtMarket - paid * Loans.DebtUnitPrice(i), 0);
     }
 
     /// <summary>Returns the price that the protocol asks for seized collateral.</summary>

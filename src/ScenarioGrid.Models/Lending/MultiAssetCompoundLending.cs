@@ -264,9 +264,5 @@ internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
         loans.Losses.Pending[_debtAsset] = loss;
         loans.RealiseLoss(loss, i);
         RecordInventoryLoss(factor, loss * debtPrice, i);
-
-        // Absorb counted the whole cost basis as repaid debt. A sale below the market price repays less.
-        var repayableAtMarket = Vec.Min(costBasis * debtPrice, sold.Collateral * Factors.MarketRatio[factor, i]);
-        loans.BonusPaid[i] += Vec.Max(repayableAtMarket - sold.Debt * debtPrice, 0);
     }
 }

@@ -1,7 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Lending;
-using ScenarioGrid.Models.Parts.Routes;
 
 namespace ScenarioGrid.Models.Oracles;
 
@@ -24,27 +23,30 @@ internal static class BandRoutes
     private const string Note = "The attacker's fees and price impact are ignored, so the amount is an upper bound. "
         + "A narrower band or a lower LTV closes the route.";
 
-    /// <summary>Returns a route for each lender at which a feed has the widest band that an attacker can use.</summary>
+    private const string Unread = "A lender has no parameter 'ltv' or 'liquidationThreshold', so it may lend the whole "
+        + "value of the collateral.";
+
+    /// <summary>Returns one route for all lenders at which a feed has the widest band that can be used.</summary>
     public static IEnumerable<AttackRoute> List(IWiredInstance self)
     {
-        foreach (var lender in FindLenders(self))
+        var byLender = FindLenders(self).Select(lender => ListLoans(lender).Where(loan => loan.Gain != 0).ToList())
+            .Where(own => own.MaxBy(loan => loan.Widest.Width)?.Widest.Feed == self.Name);
+        if (byLender.SelectMany(own => own).ToList() is not [_, ..] loans)
         {
-            var loans = ListLoans(lender).Where(loan => loan.Gain > 0).ToList();
-            if (loans.Select(loan => loan.Widest).MaxBy(band => band.Width) is { } widest && widest.Feed == self.Name)
-            {
-                var gain = loans.Sum(loan => loan.Gain);
-                var needs =
-                    FormattableString.Invariant($"a market {100 * widest.Width:0.##} % away from the feed's price");
-                var route = new AttackRoute($"stale price at {lender.Name}", needs, gain, AnnualRate: null)
-                {
-                    Cost = 0,
-                    Cause = self.Name,
-                    Note = Note,
-                    Harms = [.. ManipulationRoutes.ListHarms(lender, gain)],
-                };
-                yield return route.WithInsurers(lender);
-            }
+            yield break;
         }
+
+        var width = loans.Max(loan => loan.Widest.Width);
+        var needs = FormattableString.Invariant($"a market {100 * width:0.##} % away from the feed's price");
+        var gain = loans.Exists(loan => loan.Gain is null) ? null : loans.Sum(loan => loan.Gain);
+        var isRead = loans.TrueForAll(loan => loan.Ltv is not null);
+        var name = $"stale price {ManipulationRoutes.NameReaders(loans.Select(loan => loan.Lender))}";
+        yield return new AttackRoute(name, needs, isRead ? gain : null, AnnualRate: null)
+        {
+            MaxTakes = isRead ? null : gain,
+            Cost = 0,
+            Note = isRead ? Note : Unread,
+        };
     }
 
     /// <summary>Returns the lenders that read a feed, directly or through other oracles.</summary>
@@ -113,12 +115,13 @@ internal static class BandRoutes
         {
             // A plug-in's lender has no known cash, so its debt stands for the amount that can be borrowed.
             var stated = lender.FindValue("ltv") ?? lender.FindValue("liquidationThreshold");
-            return [new Loan(lender.FindValue("debt") ?? 0, stated ?? 0, band, Band.None)];
+            var debt = lender.FindValue("debt") ?? lender.Start()?.GetExposure(loss: null, horizon: 0);
+            return [new Loan(lender, debt, stated, band, Band.None)];
         }
 
         var ltv = loans.BorrowLimit[0][0];
         var pledgeable = loans.Caps.SupplyRoom[0][0] * loans.InitialPrice[0][0];
-        return [new Loan(Math.Min(loans.Caps.Lendable[0][0], pledgeable * ltv), ltv, band, Band.None)];
+        return [new Loan(lender, Math.Min(loans.Caps.Lendable[0][0], pledgeable * ltv), ltv, band, Band.None)];
     }
 
     /// <summary>Returns the most profitable loan of each asset. Supply caps are ignored.</summary>
@@ -138,7 +141,7 @@ internal static class BandRoutes
                 from pledged in reserves.All
                 where !pledged.Asset.IsFrozen && bands[pledged.Index].Feed != bands[debt.Index].Feed
                 let ltv = reserves.GetMaxLtv(pledged.Index, debt.Index)
-                select new Loan(lendable, ltv, bands[pledged.Index], bands[debt.Index]);
+                select new Loan(lender, lendable, ltv, bands[pledged.Index], bands[debt.Index]);
             if (loans.MaxBy(loan => loan.Gain) is { } best)
             {
                 yield return best;
@@ -152,10 +155,12 @@ internal static class BandRoutes
         public static Band None { get; } = new(Feed: null, Width: 0);
     }
 
-    /// <summary>A loan of all the dollars that can be borrowed, at the edges of both bands.</summary>
-    private sealed record Loan(double Amount, double Ltv, Band Collateral, Band Debt)
+    /// <summary>A loan of all the dollars that can be borrowed, at the edges of both bands. Null is unknown.</summary>
+    private sealed record Loan(IWiredInstance Lender, double? Amount, double? Ltv, Band Collateral, Band Debt)
     {
-        public double Gain => Ltv > 0 ? Amount * (1 + Debt.Width - (1 - Collateral.Width) / Ltv) : 0;
+        public double? Gain => Margin > 0 ? Amount * Margin : 0;
+
+        private double Margin => Ltv == 0 ? 0 : 1 + Debt.Width - (1 - Collateral.Width) / (Ltv ?? 1);
 
         public Band Widest => Debt.Width > Collateral.Width ? Debt : Collateral;
     }

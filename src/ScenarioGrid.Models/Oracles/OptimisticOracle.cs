@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Claims;
+using ScenarioGrid.Models.Parts.Custody;
 using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Oracles;
@@ -65,7 +66,7 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 
     private readonly double _extractableShare = 1 - Math.Min(p.FalseMultiple, 1 / p.FalseMultiple);
 
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes
     {
         /// <summary>False assertions and the watchers who dispute them.</summary>
         public DisputesParameters Disputes { get; init; } = new()
@@ -95,6 +96,11 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         /// </summary>
         [NumericalSetting]
         [Bounds(1, 31_536_000)] public Quantity<Second> StaleAge { get; init; } = new(86_400);
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => self.GetTargets("lenders").Count == 0
+            ? []
+            : InitialRoutes.List<OptimisticOracle>(self, started => started.ListRoutes(self));
     }
 
     /// <summary>False assertions and the watchers who dispute them.</summary>
@@ -213,6 +219,12 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         // The next proposer asserts the market price at the time of the settlement.
         Asserted[i] = Vec.Select(settles | disputed, MarketPriceAt(i, path, sinceSettled), Asserted[i]);
         AssertionAge[i] = Vec.Select(settles | disputed, sinceSettled, AssertionAge[i]);
+    }
+
+    private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
+    {
+        var prize = GetExtractableValue(0);
+        return DisputeRoutes.List(self, p.Disputes, prize[0], Disputes.GetFraudRate(prize)[0]);
     }
 
     private Vec MarketPriceAt(int i, in TickPath path, Vec age) =>

@@ -91,7 +91,7 @@ public sealed class OptimisticRollup(OptimisticRollup.Parameters p) : Component,
 
         /// <inheritdoc/>
         public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
-            InitialRoutes.List<OptimisticRollup>(self, started => started.ListRoutes(self));
+            Exits.Tvl > 0 ? InitialRoutes.List<OptimisticRollup>(self, started => started.ListRoutes(self)) : [];
 
         /// <inheritdoc/>
         public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);

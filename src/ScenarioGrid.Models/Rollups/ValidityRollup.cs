@@ -79,7 +79,7 @@ public sealed class ValidityRollup(ValidityRollup.Parameters p) : Component, IDe
 
         /// <inheritdoc/>
         public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
-            InitialRoutes.List<ValidityRollup>(self, started => started.ListRoutes(self));
+            Exits.Tvl > 0 ? InitialRoutes.List<ValidityRollup>(self, started => started.ListRoutes(self)) : [];
 
         /// <inheritdoc/>
         public IEnumerable<ExactFigure> GetFigures(IWiredInstance self) => UpgradeOwner.GetFigures(self, this);

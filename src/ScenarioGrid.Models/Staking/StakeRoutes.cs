@@ -16,7 +16,7 @@ internal static class StakeRoutes
         var attacks = EconomicRoutes.FindStaged<ValidatorBribery>(self, TargetSlot).ToList();
         AttackRoute[] routes =
             [Create(self, "bribed validators", StakeSource.Bribed), Create(self, "bought stake", StakeSource.Bought)];
-        return routes.Select(route => route.Harming(self, "stolen", "isCorrupted").WithAttacks(attacks));
+        return routes.Select(route => route.WithAttacks(attacks));
     }
 
     private static AttackRoute Create(IWiredInstance self, string name, StakeSource source)

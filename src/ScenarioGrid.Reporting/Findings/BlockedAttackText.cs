@@ -93,7 +93,8 @@ internal static class BlockedAttackText
         }
 
         static double GetFunds(AttackRoute route) => Math.Max(route.Capital ?? 0, route.Cost ?? 0);
-        var routes = data.GetExposure(cell).Routes.Where(item => item.Instance == target).Select(item => item.Route);
+        var routes = data.Exposures.Get(cell.Index).Routes.Where(item => item.Instance == target)
+            .Select(item => item.Route);
         var priced = routes.Where(route => route.Takes != 0 && GetFunds(route) is > 0 and < double.PositiveInfinity);
         return priced.MinBy(GetFunds) is { } cheapest
             ? $". The cheapest priced route, {cheapest.Name}, needs {Figures.FormatDollars(GetFunds(cheapest))}"

@@ -13,50 +13,21 @@ using static ScenarioGrid.Reporting.Summary.LabelledFinding;
 
 namespace ScenarioGrid.Reporting.Findings;
 
-/// <summary>The findings on how the reported configuration was chosen, and on what remains undecided.</summary>
+/// <summary>The remarks on how the reported configuration was chosen, and on the marks in its table.</summary>
 internal sealed class DecisionCaveats(
     ReportData data, RunSummary summary, EvaluatedCell cell, ConfigurationSummary reported)
 {
     public IEnumerable<LabelledFinding> List() => data.Assessment.IsUnreliable
         ? []
-        : [.. ExplainStatus(), .. ExplainLimits(), .. ForecastPaths(), .. ListAlternatives(), .. DescribeChange()];
+        : [.. ExplainStatus(), .. ExplainLimits(), .. ForecastPaths(), .. ListAlternatives()];
 
     private IEnumerable<LabelledFinding> ExplainStatus()
     {
-        if (summary.Limits.Count == 0)
-        {
-            var basis = data.Recommendation?.PrimaryObjective is { } first && summary.Counts.Total > 1
-                ? $"; ranked by {summary.Objectives[first].ShortLabel}"
-                : "";
-            yield return Caveat(FindingCode.NoLimits, Open, $"No limits are set, so nothing can fail{basis}");
-        }
-
         if (summary is { Reported.Role: CellRole.Closest, Limits.Count: > 1 } && reported.Status == RunStatus.Fail)
         {
             const string Detail = "The scenario counts before the stress cases.";
             yield return Caveat(
                 FindingCode.Closest, Open, "Closest means the smallest breaches, not the fewest", Detail);
-        }
-
-        if (reported.Reason == StatusReason.LowersRisk || (cell.IsRiskReduction && !data.HoldsEveryCheck(cell)))
-        {
-            var basis = cell.Change is { HasOnlyExistingLoans: true } ? "Only existing loans are simulated." : "";
-            yield return Caveat(
-                FindingCode.LowersRisk, Why, "The proposal lowers the risk, so it need not meet the limits", basis);
-        }
-
-        foreach (var limit in cell.InheritedLimits)
-        {
-            var text = $"{summary.Limits[limit].Label} is breached today, and the proposal adds little or nothing";
-            yield return Caveat(
-                FindingCode.InheritedBreach, Why, text, DescribeSource(data.Campaign.Limits[limit].Measure))
-                .About(summary.Limits[limit].Expression, cell.Index);
-        }
-
-        if (data.GetVerdict(cell).Basis == StatusReason.NotConfirmed)
-        {
-            const string Detail = "One of many alternatives can pass by chance.";
-            yield return Caveat(FindingCode.NotConfirmed, Open, "Fresh paths do not confirm the result", Detail);
         }
 
         if (data.Recommendation?.PrimaryObjective is { } primary && summary.Counts.Total > 1
@@ -86,17 +57,6 @@ internal sealed class DecisionCaveats(
         var metric = Metric.Create(data.Campaign, data.Campaign.IndexOfMeasure(moved.Measure), "mean");
         var (coarse, fine) = Figures.FormatPair(moved.Coarse, moved.Fine, metric.UnitInfo);
         return Figures.Compact($"A shorter tick moves mean {metric.ShortLabel} from {coarse} to {fine}");
-    }
-
-    /// <summary>Names the part of an inherited loss, such as a price factor, that accounts for most of it.</summary>
-    private string DescribeSource(int measure)
-    {
-        double GetMean(string name) => data.GetValue(cell.Index, name, "mean") ?? 0;
-        var total = data.Campaign.Measures[measure].Name;
-        var parts = data.Campaign.Measures.Where(part => part.Name == $"{total}.{part.Port.Key}");
-        return parts.Where(part => GetMean(part.Name) > GetMean(total) / 2).ToList() is [var source]
-            ? $"That breach comes mostly from {source.Port.Key}, and needs a remedy of its own."
-            : "That breach needs a remedy of its own.";
     }
 
     private IEnumerable<LabelledFinding> ExplainLimits()
@@ -129,10 +89,6 @@ internal sealed class DecisionCaveats(
 
     private LabelledFinding? Explain(Metric limit, LimitSpec spec, Reading reading) => reading switch
     {
-        { Source: ReadingSource.AfterHorizon, Mark: Verdict.Pass } =>
-            Caveat(FindingCode.LaterLoss, StillAtRisk,
-                $"{limit.Label} reaches {limit.Format(reading.Value)} after the horizon")
-                .With("loss", spec.IsUpper && limit.Unit == "USD" ? reading.Value : null),
         { IsInfinite: true } when data.Campaign.Measures[spec.Measure].Figure?.UnboundedRemedy is { } remedy =>
             Caveat(
                 FindingCode.FigureUnbounded, Open, $"Nothing bounds the {limit.ShortLabel}",
@@ -242,40 +198,5 @@ internal sealed class DecisionCaveats(
             .About(configuration.Reason.ToCode(), other.Index).With("value", value);
     }
 
-    private IEnumerable<LabelledFinding> DescribeChange()
-    {
-        var costs = data.Outcome.Evidence.ChangeCosts.Where(cost => cost.Cell == cell.Index).ToList();
-        if (data.FormatChangeCost(cell) is { } amount)
-        {
-            var owners = data.Campaign.Instances.IntersectBy(costs.Select(cost => cost.Instance), spec => spec.Name);
-            var basis = owners.All(owner => owner.Inputs.Count == 0) ? "The positions are synthetic." : "";
-            var total = costs.Sum(cost => cost.Liquidatable);
-
-            // The simulation may merge accounts, whereas the comparison of the books is exact.
-            var exact = ProposedChange.Find(data)?.Books.Sum(book => book.Comparison.ForcedLiquidations.Debt) ?? 0;
-            if (exact > total && !Axis.IsSame(exact, total))
-            {
-                total = exact;
-                amount = Figures.FormatDollars(exact);
-            }
-
-            var text = $"The change makes {Figures.Compact(amount)} liquidatable at once";
-            yield return Caveat(FindingCode.ChangeCost, total > 0 ? Warning : Background, text, basis)
-                .With("liquidatable", total);
-        }
-
-        if (data.RecommendsChange && data.Recommendation is { NextStepSettings: { } settings } choice)
-        {
-            var step = choice.NextStep;
-            var status = step is null ? "not simulated" : ReadingText.Describe(data.GetVerdict(step).Reason);
-            var text = $"Step 1 of {choice.StepCount}: {Name(cell with { Settings = settings })} ({status})";
-            var cost = step is null ? null : data.FormatChangeCost(step);
-            yield return Caveat(
-                FindingCode.NextStep, Warning, text, cost is null ? "" : $"That step makes {cost} liquidatable.")
-                .About(null, step?.Index).With("steps", choice.StepCount);
-        }
-    }
-
-    private string Name(EvaluatedCell other) => string.Join(", ", ReportData.GetDifferences(other, cell)
-        .Select(axis => $"{summary.Parameters[axis].Label} {summary.Parameters[axis].Quote(other.Settings[axis])}"));
+    private string Name(EvaluatedCell other) => DecisionTemplates.NameDifferences(summary, other, cell);
 }

@@ -13,7 +13,7 @@ using static ScenarioGrid.Reporting.Summary.FindingTopic;
 
 namespace ScenarioGrid.Reporting.Findings;
 
-/// <summary>The template of each <see cref="FindingCode"/>.</summary>
+/// <summary>The templates of the findings that explain a status.</summary>
 internal sealed class FindingTemplates(ReportData data, RunSummary summary)
 {
     private const string AdjustmentRemedy = "Give each adjusted asset a market, an oracle and a venue, and remove "
@@ -24,19 +24,11 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
     /// <summary>Returns a finding with its topic and its words.</summary>
     public LabelledFinding Fill(Finding finding)
     {
-        var filled = DescribeRun(finding) ?? DescribeCheck(finding) ?? DescribeAttack(finding);
+        var filled = DescribeRun(finding) ?? DescribeCheck(finding)
+            ?? new DecisionTemplates(data, summary).DescribeBasis(finding) ?? DescribeAttack(finding);
         var isOfToday = finding.Cell is { } cell && cell == summary.Today?.Cell && cell != summary.Reported?.Cell;
-        return filled with
-        {
-            Text = isOfToday ? $"Today: {SettingLabels.ToLowerCase(filled.Text)}" : filled.Text,
-            Code = JsonValues.ToCode(finding.Code),
-            Severity = finding.Severity,
-            Subject = finding.Subject,
-            Parent = finding.Parent,
-            Cell = finding.Cell,
-            Figures = finding.Figures,
-            MissingLimit = finding.Missing?.ToString(),
-        };
+        return (isOfToday ? filled with { Text = $"Today: {SettingLabels.ToLowerCase(filled.Text)}" } : filled)
+            .For(finding);
     }
 
     /// <summary>Returns a measure with its case as a limit writes it, such as "fund.unpaid in theft".</summary>
@@ -45,7 +37,7 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
     private static string Whole(Finding finding, string figure) =>
         finding.Figures[figure].ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string Dollars(double? value) => Figures.Compact(Figures.FormatIfKnown(value, Usd.Info));
+    internal static string Dollars(double? value) => Figures.Compact(Figures.FormatIfKnown(value, Usd.Info));
 
     private static LabelledFinding FromNote(FindingTopic topic, string text, Note? note) =>
         new(topic, text, note?.Text ?? "", note?.Advice ?? "");
@@ -95,6 +87,10 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
     {
         FindingCode.HorizonTooShort => new(
             Open, "The scenario ends before the losses do", Quote(finding, "value"), AdviseHorizon(finding)),
+        FindingCode.RuleOutlastsHorizon => new(
+            Open, $"The terms of {finding.Subject} run longer than prices move",
+            $"It reads a price and has a duration of {Prose.Duration(finding.Figures["duration"])}. Markets are calm "
+            + "after the horizon.", AdviseHorizon(finding)),
         FindingCode.LaterError => new(
             Open, "The simulation ends in an error after the horizon", Advice: $"Correct this: {finding.Subject}."),
         FindingCode.BufferExhausted => new(
@@ -106,6 +102,10 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             Open, $"No limit on a measure applies in {finding.Subject ?? "this campaign"}", Advice: "Add a limit."),
         FindingCode.CauseNotLimited => new(
             Open, "A loss is limited only in cases without its cause", Advice: $"Add a limit on {finding.Subject}."),
+        FindingCode.TheftWithoutThief => new(
+            Open, $"Nobody sells or pledges the stolen {Dollars(finding.GetFigure("stolen"))}, so no lender is tested",
+            "A thief can borrow against the tokens before their price falls.",
+            $"Add this under \"stress\": - {finding.Subject}"),
         FindingCode.ReplayTooShort => new(
             Open, "Less than a day of the record is replayed", Advice: "Run again with a horizon of weeks."),
         FindingCode.DataMissing => new(
@@ -119,9 +119,6 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         FindingCode.HoldsOnlyWhile => DescribeCondition(finding),
         FindingCode.RouteNotLimited or FindingCode.RouteProfitable =>
             FromNote(Open, RouteText.Summarise(data, finding), RouteText.Describe(data, finding)),
-        FindingCode.RouteNotRated => new(
-            NotTested, $"Route \"{finding.Subject}\" of {finding.Parent}",
-            "The annual loss leaves it out, because no rate is known. Only an attack in the scenario tests it."),
         FindingCode.TimeStepChangesVerdict =>
             new(Open, "A verdict changes at a shorter time step", Quote(finding, "fineValue"), AdviseTick()),
         FindingCode.TimeStepNotChecked => new(Open, "The time step could not be checked"),
@@ -302,7 +299,7 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         var (problem, remedy) = Explain(reason, source, term?.UsedIf);
         var changes = data.Reported?.Change?.Untested ?? [];
         var member = changes.FirstOrDefault(c => c.Axis is { } i && data.Axes[i].Name == axis.Name)?.Member;
-        var subject = ProposedChange.Find(data)?.FindNewMode(axis) is { } mode
+        var subject = data.Change?.FindNewMode(axis) is { } mode
             ? $"mode {mode.Name}"
             : SettingLabels.ToLowerCase(axis.Label);
         return new(Open, $"The change of {subject}{(member is null ? "" : $" in {member}")} {problem}", Advice: remedy);

@@ -13,28 +13,30 @@ internal static class RouteText
     /// <summary>Returns the route, its amount and any assumed inputs that open it, in a few words.</summary>
     public static string Summarise(ReportData data, Finding finding)
     {
-        var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
         var problem = finding.Code switch
         {
-            FindingCode.RouteNotLimited => ", which is more than the limits allow",
+            FindingCode.RouteNotLimited => ", and no limit accepts that",
             _ => finding.Figures.ContainsKey("cost") ? " at a profit" : " at an unknown cost",
         };
         var names = finding.Subject!.Split('.', 2);
-        var theft = $"A thief can take {amount} through {names[0]} ({names[1]}){DescribeOthers(finding)}";
+        var theft = $"A thief can take {DescribeAmount(finding)} through {names[0]} ({names[1]})";
         return Figures.Compact(theft + problem + DescribeInputs(data, finding));
     }
 
-    /// <summary>Returns the amount, the allowance, the rate or the cost, and the remedy.</summary>
+    /// <summary>Returns the amount, the rate or the cost, and the remedy.</summary>
     public static Note Describe(ReportData data, Finding finding)
     {
         var names = finding.Subject!.Split('.', 2);
-        var amount = finding.GetFigure("takes") is { } takes ? Figures.FormatDollars(takes) : "an unknown amount";
-        var allowance = Figures.FormatDollars(finding.Figures["allowance"]);
         var place = finding.Parent is { } name
             ? $" in stress case {Prose.Quote(StressCaseText.GetPhrase(data.Campaign, name))}"
             : "";
         var (reason, remedy) =
             finding.Code == FindingCode.RouteProfitable ? DescribeCost(finding) : DescribeRate(finding, names[0]);
+        if (finding is { Code: FindingCode.RouteProfitable, Missing: { } acceptance })
+        {
+            reason += $" The limit {acceptance} would accept it.";
+        }
+
         var inputs = DescribeInputs(data, finding);
         if (inputs.Length > 0 && finding.Missing is null)
         {
@@ -43,13 +45,17 @@ internal static class RouteText
         }
 
         var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} of {names[0]} takes "
-            + $"{amount}{DescribeOthers(finding)}{place}{inputs}, against an allowance of {allowance}. {reason}";
+            + $"{DescribeAmount(finding)}{place}{inputs}. {reason}";
         return new Note(text, remedy);
     }
 
-    private static string DescribeOthers(Finding finding) => finding.GetFigure("together") is { } total
-        ? $", and {Figures.FormatDollars(total)} in all by the same means"
-        : "";
+    private static string DescribeAmount(Finding finding) =>
+        (finding.GetFigure("takes"), finding.GetFigure("maxTakes")) switch
+        {
+            ({ } takes, _) => Figures.FormatDollars(takes),
+            (_, { } bound) => $"up to {Figures.FormatDollars(bound)}",
+            _ => "an unknown amount",
+        };
 
     /// <summary>Returns the figures that are named after inputs, such as "pool.refillTime".</summary>
     private static IEnumerable<KeyValuePair<string, double>> ListInputs(Finding finding) =>
@@ -78,22 +84,19 @@ internal static class RouteText
         // No budget keeps an attacker from a route that is free.
         if (cost == 0 && !finding.Figures.ContainsKey("capital"))
         {
-            const string Close = "Narrow the feed's deviation band, lower the LTV or cap the loans. Or accept the "
-                + "amount with a limit in dollars above it.";
-            return ("It costs nothing.", Close);
+            return ("It costs nothing.", "Narrow the feed's deviation band or lower the LTV.");
         }
 
-        if (finding.GetFigure("maxTakes") is { } exposure)
+        if (finding.Figures.ContainsKey("maxTakes"))
         {
-            var reason = $"Moving the price costs {Figures.FormatDollars(cost)}, and "
-                + $"{Figures.FormatDollars(exposure)} depends on that price.";
+            var reason = $"Moving the price costs {Figures.FormatDollars(cost)}.";
             return (reason, "Use a deeper venue or a longer window. For a lender, set attackAsset to get an estimate.");
         }
 
         var capital = Figures.FormatDollars(finding.GetFigure("capital") ?? cost);
         var remedy = finding.Figures.ContainsKey("budget")
-            ? $"Make it unprofitable, add a defence, or accept it with an attacker's budget below {capital}."
-            : Stage;
+            ? $"Make it unprofitable, add a defence, or state an attacker's budget below {capital}."
+            : "Make it unprofitable, or stage its attack with the budget that the system must withstand.";
         return ($"It costs {Figures.FormatDollars(cost)}.", remedy);
     }
 

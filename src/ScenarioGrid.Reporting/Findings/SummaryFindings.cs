@@ -19,27 +19,36 @@ public static class SummaryFindings
     {
         var reader = new LimitReader(data);
         var summary = new SummaryBuilder(data, reader).Build();
-        var findings = data.Assessment.Findings.Select(new FindingTemplates(data, summary).Fill).ToList();
+        var reasons = new FindingTemplates(data, summary);
+        var decisions = new DecisionTemplates(data, summary);
+        var risks = new RiskTemplates(data, summary);
+        var scope = new ScopeTemplates(data);
+        List<LabelledFinding> findings = [];
+        List<LabelledFinding> caveats = [];
+        foreach (var finding in data.Assessment.Findings)
+        {
+            var caveat = decisions.DescribeEffect(finding) ?? risks.Describe(finding) ?? scope.Describe(finding);
+            (caveat is null ? findings : caveats).Add(caveat?.For(finding) ?? reasons.Fill(finding));
+        }
+
         List<CheckState> checks = [];
         var cell = ProposalSummary.GetComparedCells(data) is [.., var last] ? last : null;
         if (cell is not null && summary.Reported is { } reported)
         {
             findings.AddRange(new DecisionCaveats(data, summary, cell, reported.Configuration).List());
-            findings.AddRange(new RiskCaveats(data, cell).List());
-            findings.AddRange(new ScopeCaveats(data, cell).List());
-            findings.AddRange(reader.Horizon.Exists ? [DescribeCut(summary, reader.Horizon)] : []);
-            var hasRoutes = data.GetExposure(cell).Routes.Count > 0;
+            caveats.AddRange(reader.Horizon.Exists ? [DescribeCut(summary, reader.Horizon)] : []);
+            var hasRoutes = data.Exposures.Get(cell.Index).Routes.Count > 0;
             checks.AddRange(CheckState.List(data.Outcome, cell.WithoutInherited ?? cell, hasRoutes));
         }
 
-        findings.AddRange(RuleCaveats.List(data, cell));
+        findings.AddRange(caveats);
         findings.AddRange(data.IsShortlist ? [DescribeShortlist(summary, data.RunFolder)] : []);
         var differs = TimeStepText.HasDifference(data.Campaign, data.Assessment);
         checks = checks.ConvertAll(state => state with { HasWarning = differs && state.Check == PassCheck.TimeStep });
         return summary with
         {
             Checks = summary.Limits.Count > 0 ? checks : [],
-            Findings = [.. findings.OrderBy(finding => finding.Topic).ThenByDescending(RiskCaveats.GetAmount)],
+            Findings = [.. findings.OrderBy(finding => finding.Topic).ThenByDescending(RiskTemplates.GetAmount)],
         };
     }
 

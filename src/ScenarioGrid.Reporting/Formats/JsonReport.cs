@@ -33,14 +33,14 @@ internal sealed class JsonReport : ReportFormat
         ["assumptions"] = EvidenceJson.ConvertAssumptions(data),
         ["inputs"] = EvidenceJson.ConvertInputs(new CampaignInputs(data.Campaign)),
         ["feedback"] = ToArray(data.Outcome.Feedback.Select(ConvertFeedback)),
-        ["pegFailures"] = ToArray(PeggedCollateral.Find(data.Campaign).Select(ConvertPeg)),
+        ["pegFailures"] = ToArray(data.Exposures.Pegs.Select(ConvertPeg)),
     };
 
     private static IEnumerable<JsonObject> ConvertExposures(ReportData data)
     {
         foreach (var cell in ProposalSummary.AppendToCells(data))
         {
-            var node = ExposureJson.ConvertConfiguration(data.GetExposure(cell));
+            var node = ExposureJson.ConvertConfiguration(data.Exposures.Get(cell.Index));
             node.Insert(0, "cell", cell.Index);
             yield return node;
         }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
 using System.Text.Json.Serialization;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Formats;
@@ -34,6 +35,12 @@ internal static class SummaryJson
         if (type == typeof(double) || type == typeof(double?))
         {
             return new JsonObject { ["type"] = new JsonArray("number", "null") };
+        }
+
+        // The schema also fits the reports of versions that have other codes.
+        if (type == typeof(FindingCode))
+        {
+            return new JsonObject { ["type"] = "string" };
         }
 
         // Every property is always written.

@@ -89,21 +89,23 @@ public sealed class TerminalSummary(ReportData data)
         lines.AddRange(topics.Take(budget.Topics).SelectMany(row => LayOut(row, budget.Findings)));
         var counts = topics.Skip(budget.Topics).Select(row => $"{row.Label} ({row.Items.Count})");
         lines.AddRange(LayOut(new LabelledRow("In the details", [.. counts])));
-        lines.AddRange(LayOutMissingLimits(budget.Limits));
+        var limits = LayOutMissingLimits(budget.Limits);
+        lines.AddRange(_screen.OffersLimitsFirst ? limits : []);
         if (_screen.Next is { } next)
         {
-            var label = _screen.MissingLimits.Count == 0 ? "Next" : "Also";
+            var label = _screen.OffersLimitsFirst ? "Also" : "Next";
             var parts = StoredScreen.Convert(new TextNote(label, next.Advice) { Command = next.Command });
             lines.AddRange(parts.SelectMany(part => part.LayOut(_layout, text => text)));
         }
 
-        return [.. lines, .. LayOut(_screen.Checks, budget.Findings)];
+        return [.. lines, .. _screen.OffersLimitsFirst ? [] : limits, .. LayOut(_screen.Checks, budget.Findings)];
     }
 
     /// <summary>Lays out lines to paste. They are indented like the items of a section, and never wrapped.</summary>
     private List<StyledText> LayOutMissingLimits(int maxLines)
     {
-        var limits = new LabelledRow("Next", [.. _screen.MissingLimits]).Take(maxLines);
+        var limits = new LabelledRow(_screen.OffersLimitsFirst ? "Next" : "Also", [.. _screen.MissingLimits])
+            .Take(maxLines);
         var lines = limits.Items.Select(item => (StyledText)$"  {JoinLines(item.Text)}");
         return limits.Items.Count == 0 ? [] : [CreateLabel(limits.Label) + SummaryScreen.LimitAdvice, .. lines];
     }

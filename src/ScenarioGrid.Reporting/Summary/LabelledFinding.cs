@@ -41,7 +41,7 @@ public enum FindingTopic
 public sealed record LabelledFinding(FindingTopic Topic, string Text, string Detail = "", string Advice = "")
 {
     /// <summary>The code, which <c>docs/reference/kinds/findings.md</c> defines.</summary>
-    public string Code { get; init; } = "";
+    public FindingCode Code { get; init; }
 
     public FindingSeverity Severity { get; init; }
 
@@ -66,14 +66,26 @@ public sealed record LabelledFinding(FindingTopic Topic, string Text, string Det
     /// <summary>Returns the text, the detail and the advice.</summary>
     public override string ToString() => $"{Text}. {new Note(Detail, Advice)}".TrimEnd();
 
-    /// <summary>Creates a finding that has no part in the status.</summary>
+    /// <summary>Creates a remark on the report, which has no part in the status.</summary>
     internal static LabelledFinding Caveat(
         FindingCode code, FindingTopic topic, string text, string detail = "", string advice = "") =>
         new(topic, text, detail, advice)
         {
-            Code = JsonValues.ToCode(code),
+            Code = code,
             Severity = topic <= FindingTopic.Warning ? FindingSeverity.Warning : FindingSeverity.Info,
         };
+
+    /// <summary>Returns these words with the code and the figures of a finding.</summary>
+    internal LabelledFinding For(Finding finding) => this with
+    {
+        Code = finding.Code,
+        Severity = finding.Severity,
+        Subject = finding.Subject,
+        Parent = finding.Parent,
+        Cell = finding.Cell,
+        Figures = finding.Figures,
+        MissingLimit = finding.Missing?.ToString(),
+    };
 
     internal LabelledFinding About(string? subject, long? cell = null) => this with { Subject = subject, Cell = cell };
 

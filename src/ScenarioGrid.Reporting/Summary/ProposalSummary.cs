@@ -15,5 +15,5 @@ internal static class ProposalSummary
 
     /// <summary>Returns the configurations whose figures are compared side by side, at most two.</summary>
     public static IReadOnlyList<EvaluatedCell> GetComparedCells(ReportData data) =>
-        ProposedChange.Find(data) is { } change ? [change.Current, change.Proposal] : data.MainCells;
+        data.Change is { } change ? [change.Current, change.Proposal] : data.MainCells;
 }

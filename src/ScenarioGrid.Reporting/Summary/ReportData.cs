@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Exposure;
@@ -10,7 +9,6 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -42,7 +40,10 @@ public sealed class ReportData : ResultLookup
     /// <summary>The path of the run folder for use in commands, or null for commands that run in it.</summary>
     public string? RunFolder { get; init; }
 
-    private ConcurrentDictionary<long, ConfigurationExposure> Exposures { get; init; } = new();
+    internal ExposureCache Exposures => ExposureCache.Of(Campaign);
+
+    /// <summary>The proposed change, or null unless both configurations have reliable results.</summary>
+    internal ProposedChange? Change => field ??= Assessment.FindChange(Campaign, Frontier);
 
     internal IReadOnlyList<Metric> Objectives => field ??= Metric.FromObjectives(Campaign);
 
@@ -63,7 +64,7 @@ public sealed class ReportData : ResultLookup
         Campaign.Description, (text, adjustment) => $"{text.Trim()} Adjustment: {adjustment.Text}.".TrimStart());
 
     /// <summary>The plan from which reports read the parameters of a configuration.</summary>
-    internal ScenarioPlan Plan => field ??= new ScenarioPlan(Campaign);
+    internal ScenarioPlan Plan => Exposures.Plan;
 
     public Frontier Frontier => Outcome.Frontier;
 
@@ -78,19 +79,10 @@ public sealed class ReportData : ResultLookup
     public EvaluatedCell? Reported { get; }
 
     /// <summary>Returns the same data for commands that name the run folder.</summary>
-    public ReportData InFolder(string folder) => new(Outcome) { RunFolder = folder, Exposures = Exposures };
+    public ReportData InFolder(string folder) => new(Outcome) { RunFolder = folder };
 
     /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
     public IReadOnlyList<InstanceLoss> RankLosses(EvaluatedCell cell) => InstanceLoss.Rank(Plan, Results[cell.Index]);
-
-    /// <summary>Returns the attack routes and exact figures of a configuration in the base case.</summary>
-    /// <remarks>The figures of books are left out, because reports show them in tables of their own.</remarks>
-    internal ConfigurationExposure GetExposure(EvaluatedCell cell)
-    {
-        static bool HasNoBook(ComponentKind kind) => !kind.Data.OfType<PositionBook>().Any();
-        return Exposures.GetOrAdd(
-            cell.Index, _ => ConfigurationExposure.Compute(new ExactAnalysis(Plan, cell.Settings), HasNoBook));
-    }
 
     /// <summary>The verdict of the run and its findings.</summary>
     public RunAssessment Assessment => Outcome.Assessment;
@@ -239,12 +231,6 @@ public sealed class ReportData : ResultLookup
         var largest = Figures.FormatDistance(Math.Max(low, high), unit);
         return smallest == largest ? largest : Figures.Join(smallest, "to", largest);
     }
-
-    /// <summary>Returns, for example, "on 12 of 64 paths", or null if all paths or none have a value.</summary>
-    public static string? DescribePathCount(Estimate estimate, CellResult result) =>
-        estimate.HasData && estimate.Paths < result.Paths
-        ? FormattableString.Invariant($"on {estimate.Paths} of {result.Paths} paths")
-        : null;
 
     /// <summary>Returns the findings with any of the given codes.</summary>
     internal IReadOnlyList<Finding> GetFindings(params FindingCode[] codes) =>

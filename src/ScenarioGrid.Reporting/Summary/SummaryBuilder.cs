@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.StressMaps;
@@ -190,7 +191,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
     private ExactEffect[] CompareCapacity()
     {
         int[] filled = [.. _campaign.Instances.Index().Where(i => i.Item.FilledCaps.Any()).Select(i => i.Index)];
-        if (ProposedChange.Find(data) is not { Books: [] } change)
+        if (data.Change is not { Books: [] } change)
         {
             return [];
         }
@@ -208,7 +209,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         ReserveFigure[] figures =
             [ReserveFigure.OpenCredit, ReserveFigure.Lendable, ReserveFigure.BorrowRate, ReserveFigure.Revenue];
         var shown = _campaign.CriterionStatistics().Select(c => _campaign.Measures[c.Measure].Name).ToHashSet();
-        var books = ProposedChange.Find(data)?.Books ?? [];
+        var books = data.Change?.Books ?? [];
         foreach (var (lender, comparison) in books)
         {
             foreach (var row in ChangedAsset.List(comparison).SelectMany(asset => figures.Select(asset.Compare)))

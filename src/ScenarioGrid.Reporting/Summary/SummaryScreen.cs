@@ -143,9 +143,14 @@ public sealed class SummaryScreen(RunSummary summary)
     }
 
     /// <summary>The finding whose advice or command is the next thing to do besides adding limits, or null.</summary>
-    public LabelledFinding? Next => summary.Findings.Where(finding => finding.MissingLimit is null).FirstOrDefault(
-        finding => finding is { Topic: FindingTopic.Open, Advice.Length: > 0 }
+    public LabelledFinding? Next => summary.Findings
+        .Where(finding => finding.MissingLimit is null || finding.Code == FindingCode.RouteProfitable)
+        .FirstOrDefault(finding => finding is { Topic: FindingTopic.Open, Advice.Length: > 0 }
             or { Topic: not FindingTopic.Background, Command: not null });
+
+    /// <summary>True if the limits to add precede <see cref="Next"/>. Accepting an attack that pays comes last.
+    /// </summary>
+    public bool OffersLimitsFirst => MissingLimits.Count > 0 && Next?.Code != FindingCode.RouteProfitable;
 
     /// <summary>The lines to paste under <c>limits</c>, if the user accepts their amounts.</summary>
     public IReadOnlyList<string> MissingLimits =>
@@ -215,7 +220,7 @@ public sealed class SummaryScreen(RunSummary summary)
             PassCheck.Peak => "at each loss's peak",
             PassCheck.Assumptions => "when assumed inputs vary",
             PassCheck.Confirmation => "on new paths",
-            _ => "at a finer time step",
+            PassCheck.TimeStep => "at a finer time step",
         };
         var mark = state is { Outcome: CheckResult.Holds, HasWarning: false } ? Verdict.Pass : Verdict.Undecided;
         return new TextValue($"{ReadingText.GetSymbol(mark)} {name}", mark);

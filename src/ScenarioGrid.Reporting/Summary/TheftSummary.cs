@@ -23,7 +23,7 @@ public sealed record TheftSummary(
     private static readonly (string Port, string Party)[] Parties =
     [
         ("holderLoss", "Token holders"), ("lenderLoss", "Lenders to the thief"),
-        ("liquidityLoss", "Liquidity providers"),
+        ("liquidityLoss", "Buyers of stolen tokens"),
     ];
 
     /// <summary>The venue or router at which the thief sells, or null.</summary>

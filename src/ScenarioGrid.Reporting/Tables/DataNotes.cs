@@ -7,28 +7,22 @@ namespace ScenarioGrid.Reporting.Tables;
 internal static class DataNotes
 {
     private const string BorrowerCount = "borrowers";
-    private const string RowCount = "rows";
 
     /// <summary>Returns the totals of a campaign's books.</summary>
     public static IEnumerable<TextNote> Create(Campaign campaign) =>
-        campaign.Inputs.Where(input => GetFigure(input, BorrowerCount) > 0).Select(DescribeBook);
-
-    public static bool IsMerged(InputTable input) => GetFigure(input, RowCount) < GetFigure(input, BorrowerCount);
+        campaign.Inputs.Where(input => input.Summary.GetFigure(BorrowerCount) > 0).Select(DescribeBook);
 
     private static TextNote DescribeBook(InputTable book)
     {
-        string Dollars(string name) => Figures.FormatDollars(GetFigure(book, name));
-        var borrowers = Prose.Count((int)GetFigure(book, BorrowerCount), "borrower");
+        string Dollars(string name) => Figures.FormatDollars(book.Summary.GetFigure(name));
+        var borrowers = Prose.Count((int)book.Summary.GetFigure(BorrowerCount), "borrower");
         var text = $"{book.Name} has {borrowers} and {Dollars("debt")} of debt. Before any shock, "
             + $"{Dollars("liquidatableDebt")} is liquidatable and {Dollars("debtAboveCollateral")} exceeds collateral.";
-        if (GetFigure(book, "debtAboveCollateral") > 0)
+        if (book.Summary.GetFigure("debtAboveCollateral") > 0)
         {
             text += " The figures for bad debt include this existing shortfall.";
         }
 
         return new TextNote("Book", text);
     }
-
-    private static double GetFigure(InputTable input, string name) =>
-        input.Summary.Figures.Where(figure => figure.Name == name).Sum(figure => figure.Value);
 }

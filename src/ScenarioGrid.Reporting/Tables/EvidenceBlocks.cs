@@ -17,7 +17,7 @@ public sealed class EvidenceBlocks(ReportData data)
     public IReadOnlyList<TextBlock> Exposure()
     {
         var compared = ProposalSummary.GetComparedCells(data)
-            .Select(cell => (data.GetRole(cell), data.GetExposure(cell))).ToList();
+            .Select(cell => (data.GetRole(cell), data.Exposures.Get(cell.Index))).ToList();
         TextBlock[] exact =
             [SubjectsBlock.Create(compared), RoutesBlock.Create(compared), FiguresBlock.Create(compared)];
         return Keep([.. DescribeBooks(), new LossesBlock(data).Create(), .. exact]);
@@ -82,7 +82,7 @@ public sealed class EvidenceBlocks(ReportData data)
             }
         }
 
-        rows.AddRange(ProposedChange.Find(data)?.Assets.SelectMany(asset => asset.GetListedTerms()) ?? []);
+        rows.AddRange(data.Change?.Assets.SelectMany(asset => asset.GetListedTerms()) ?? []);
         return Keep([new TextBlock("specification", "Specification", SpecificationRow.Tabulate(rows), [])]);
     }
 
@@ -154,7 +154,7 @@ public sealed class EvidenceBlocks(ReportData data)
         }
 
         var depths = new DepthNotes(data, reported.Index);
-        var change = ProposedChange.Find(data);
+        var change = data.Change;
         var books = change?.Books ?? [];
         foreach (var (position, (lender, comparison)) in books.Index())
         {

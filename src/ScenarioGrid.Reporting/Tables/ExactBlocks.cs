@@ -117,7 +117,7 @@ internal static class ExactBlocks
 
     private static IEnumerable<Row> GetLoans(ChangedAsset asset)
     {
-        string Name(OpenLoan loan) => $"{loan.Asset.Name} against {asset.Name}{ChangedAsset.Locate(loan.Mode)}";
+        string Name(OpenLoan loan) => $"{loan.Asset.Name} against {asset.Name}{ListedTerms.Locate(loan.Mode)}";
 
         var current = OpenLoan.Find(asset.Comparison.Current, asset.Current).ToLookup(Name);
         var proposed = OpenLoan.Find(asset.Comparison.Proposed, asset.Proposed).ToLookup(Name);

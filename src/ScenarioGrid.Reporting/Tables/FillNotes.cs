@@ -1,22 +1,19 @@
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
-using static ScenarioGrid.Reporting.Summary.ProposedChange;
+using static ScenarioGrid.Analysis.Exposure.ProposedChange;
 
 namespace ScenarioGrid.Reporting.Tables;
 
 /// <summary>The notes on how a simulation filled the caps that a proposal changes.</summary>
 internal sealed class FillNotes(ReportData data, ProposedChange change)
 {
-    /// <summary>The ratio of possible to simulated dollar loans from which they deserve a caveat (assumed).</summary>
-    private const double MaterialRatio = 1.25;
-
     /// <summary>States to how much debt the lenders' caps were filled, or why they were not.</summary>
     public IEnumerable<TextNote> DescribeFill()
     {
@@ -41,16 +38,7 @@ internal sealed class FillNotes(ReportData data, ProposedChange change)
     /// <summary>Returns the exposure to new deposits that borrow more dollars than today's do.</summary>
     public IEnumerable<TextNote> DescribeDollarLoans()
     {
-        var raised = change.Assets.Where(asset => asset.Proposed.SupplyRoom > asset.Current.SupplyRoom)
-            .Where(asset => asset.Current is { ListedSupply: > 0, Asset.Factor: not BookAsset.DollarFactor });
-        var riskier =
-            from asset in raised
-            let loans = FindDollarLoans(asset)
-            let debt = loans.Sum(loan => loan.Value)
-            where debt < Quantity.None && debt > MaterialRatio * GetSimulatedDollarDebt(asset)
-            orderby debt descending
-            select (Asset: asset, Debt: debt, Ltv: loans[0].Mode.LoanToValue);
-        if (riskier.ToList() is not [var (largest, amount, ltv), ..] all)
+        if (change.RiskierLoans is not [var (largest, amount, ltv), ..] all)
         {
             return [];
         }
@@ -68,25 +56,6 @@ internal sealed class FillNotes(ReportData data, ProposedChange change)
 
     private static bool IsCap(Axis axis) =>
         axis.Members.All(member => member.Setting?.RiskTerm is { IsBound: true, BookTerm: not null });
-
-    /// <summary>Returns the open credit of an asset if only dollars are lent.</summary>
-    private static IReadOnlyList<OpenLoan> FindDollarLoans(ChangedAsset asset)
-    {
-        var book = asset.Comparison.Proposed.Book;
-        var assets = book.Assets.Select(a => a.Factor == BookAsset.DollarFactor ? a : a with { BorrowCap = 0 });
-        var reserves = BookReserves.Get(book with { Assets = [.. assets] });
-        return OpenLoan.Find(reserves, reserves.All[asset.Index]);
-    }
-
-    /// <summary>Returns the dollars that new deposits owe if they borrow like the existing ones.</summary>
-    private static double GetSimulatedDollarDebt(ChangedAsset asset)
-    {
-        var book = asset.Comparison.Proposed.Book;
-        double[] prices = [.. book.Assets.Select(a => a.Factor == BookAsset.DollarFactor ? a.Price : 0)];
-        var today = Pledge.Find(book, asset.Index).Where(pledge => pledge.DebtBacked > 0)
-            .Sum(pledge => pledge.DebtBacked * book.Evaluate(pledge.Account, prices).Debt / pledge.Total.Debt);
-        return asset.Proposed.SupplyRoom is < Quantity.None and var room ? today * room / asset.Proposed.Supplied : 0;
-    }
 
     /// <summary>Returns true if an instance declares a cap as a term of a book of loans.</summary>
     private static bool HasLoans(InstanceSpec instance) =>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
@@ -121,7 +122,7 @@ internal static class HolderBlocks
             var reserves = Asset.Comparison.Proposed;
             var mode = reserves.Book.Modes.Concat(reserves.GetOpenModes(Asset.Index))
                 .FirstOrDefault(terms => terms.Bonus == ProposedBonus && terms.Collateral.Contains(Asset.Index));
-            var place = mode is null ? " on the largest position" : ChangedAsset.Locate(mode);
+            var place = mode is null ? " on the largest position" : ListedTerms.Locate(mode);
             return ProposedBonus == Asset.Proposed.Asset.Bonus ? "" : place;
         }
     }

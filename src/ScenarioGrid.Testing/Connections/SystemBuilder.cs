@@ -103,6 +103,11 @@ internal sealed class SystemBuilder
     private void Complete(string name)
     {
         var (kind, keys) = Members[name];
+        foreach (var amount in kind.Parameters.Where(p => p.Property.IsDefined(typeof(RequiredForAttribute), true)))
+        {
+            keys.Children.TryAdd(amount.Name, $"2B {amount.Unit!.Symbol}");
+        }
+
         var firstOfGroups = kind.RequiredSlotGroups.Where(group => !group.Any(slot => keys.Children.ContainsKey(slot)))
             .Select(group => group[0]).ToList();
         foreach (var slot in kind.Slots)

@@ -151,6 +151,7 @@ public class ChallengeCensorshipTests
         {
             Rollup = new OptimisticRollup(new()
             {
+                Exits = new() { Tvl = new(2e9) },
                 Disputes = new()
                 {
                     Window = new(Window * Slot),

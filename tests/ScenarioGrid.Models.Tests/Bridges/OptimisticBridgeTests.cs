@@ -37,16 +37,19 @@ public class OptimisticBridgeTests
     }
 
     [Fact]
-    public void Rate_limits_cap_the_theft_by_one_message()
+    public void A_bucket_caps_the_theft_until_it_is_stopped()
     {
         var limits = new OutflowLimitParameters { Limit = Limiter.TokenBucket, BucketCapacity = new(5e6) };
         var (bridge, harness) = Run(Quiet with
         {
-            Disputes = Quiet.Disputes with { Watchers = new(0) }, Escrow = Quiet.Escrow with { Limits = limits },
+            Disputes = Quiet.Disputes with { Watchers = new(0), DetectionTime = new(0) },
+            Escrow = Quiet.Escrow with { Limits = limits },
         });
         harness.Set(bridge.Disputes.FraudClaim, 1e9).Step();
         harness.Set(bridge.Disputes.FraudClaim, 0).Step();
-        Assert.Equal(5e6, bridge.Theft.StolenFunds.Stolen.Span[0], tolerance: 1e-6);
+
+        // The bucket refills at 200 USD/s during the response time of 10 minutes.
+        Assert.Equal(5e6 + 200 * 600, bridge.Theft.StolenFunds.Stolen.Span[0], tolerance: 1e-6);
         Assert.Equal(1, bridge.Escrow.IsPaused.Span[0]);
     }
 
@@ -72,6 +75,7 @@ public class OptimisticBridgeTests
                 Bond = new(1),
                 ClaimShare = new(share),
             },
+            ResponseTime = new(0),
             Escrow = Quiet.Escrow with
             {
                 PauseTime = new(0),

@@ -11,6 +11,7 @@ public class OptimisticRollupTests
     private static OptimisticRollup.Parameters Bare { get; } = new()
     {
         Airgap = new(0),
+        Exits = new() { Tvl = new(2e9) },
         Disputes = new()
         {
             Moves = new(1),
@@ -53,7 +54,7 @@ public class OptimisticRollupTests
         var p = Bare with
         {
             Disputes = Bare.Disputes with { Window = new(64_000) },
-            Exits = new() { EntryRate = new(0) },
+            Exits = Bare.Exits with { EntryRate = new(0) },
         };
         var run = new Run(p, seconds: 600, inclusion: 1, paths: 8);
         run.Harness.Set(run.Rollup.Withdrawals.OutflowMultiple, 0);
@@ -81,7 +82,7 @@ public class OptimisticRollupTests
                         Window = new(window), FraudRate = new(rate), GriefRate = new(rate), ClaimShare = new(share),
                         Rationality = new(1), Watchers = new(1), WatcherPresence = new(0.5), GriefBudget = new(1e9),
                     },
-                    Exits = new() { ExitRate = new(rate) },
+                    Exits = Bare.Exits with { ExitRate = new(rate) },
                 };
                 var run = new Run(p, seconds, inclusion: 0.3, paths: 8, seed: (ulong)seed);
                 var balances = new BalanceChecker(run.Rollup, "usd", 8);
@@ -261,6 +262,7 @@ public class OptimisticRollupTests
         var p = new OptimisticRollup.Parameters
         {
             Airgap = new(302_400),
+            Exits = Bare.Exits,
             Disputes = new()
             {
                 FraudRate = new(3000),

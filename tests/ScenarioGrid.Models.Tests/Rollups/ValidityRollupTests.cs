@@ -73,6 +73,7 @@ public class ValidityRollupTests
     {
         var (rollup, harness) = Run(new()
         {
+            Exits = new() { Tvl = new(2e9) },
             Forgeries = new() { FraudulentBlockRate = new(100_000), ExecutionDelay = new(10 * Hour) },
         });
         harness.Set(rollup.ForgedProofs.RollupTrustAssumptions.Reaction, 1)

@@ -25,7 +25,7 @@ public class CampaignRunnerTests
         sweep: {b.liquidity: [100k USD, 1M USD, 20M USD]}
         uncertainties: {b.outflow: [400 USD/s]}
         objectives: {efficiency: minimise b.runningCost.mean, scalability: minimise b.delay.p99.9}
-        limits: [b.delay.mean < 1h]
+        limits: [b.delay.mean < 1h, b.annualLoss < 10B USD]
 
         """;
 

@@ -32,11 +32,15 @@ internal sealed class AaveComparisons(string rules, string recordingName)
         {
             var answer = item.Answer;
             var debt = _recording.Reserves.Sum(r => r.Price * item.Account.Debt.GetValueOrDefault(r.Symbol));
+            var equity = _recording.Reserves.Sum(r => item.Prices.GetValueOrDefault(r.Symbol, r.Price)
+                * (item.Account.Collateral.GetValueOrDefault(r.Symbol)
+                    - item.Account.Debt.GetValueOrDefault(r.Symbol)));
+            var penalty = Math.Min(answer.Received + answer.Fee - answer.Repaid, Math.Max(equity, 0));
             foreach (var (form, lender) in Liquidate(item))
             {
                 comparison.Add(item, $"{form}: repaid", answer.Repaid, lender.Repaid);
                 comparison.Add(item, $"{form}: received", answer.Received, lender.Received);
-                comparison.Add(item, $"{form}: protocol fee", answer.Fee, lender.Fee);
+                comparison.Add(item, $"{form}: penalty with the protocol's fee", penalty, lender["bonusPaid"]);
                 comparison.Add(item, $"{form}: written off", answer.WrittenOff, lender["badDebtRealised"], scale: debt);
                 comparison.Add(item, $"{form}: bad debt", answer.BadDebt, lender["badDebt"], scale: debt);
             }

@@ -21,7 +21,9 @@ internal static class MorphoComparisons
                 var answer = item.Answer;
                 comparison.Add(item, $"{form}: repaid", answer.Repaid, lender.Repaid);
                 comparison.Add(item, $"{form}: received", answer.Received, lender.Received);
-                comparison.Add(item, $"{form}: protocol fee", 0, lender.Fee, scale: item.Debt);
+                var equity = Math.Max(item.Collateral * item.Price - item.Debt, 0);
+                var penalty = Math.Min(answer.Received - answer.Repaid, equity);
+                comparison.Add(item, $"{form}: penalty", penalty, lender["bonusPaid"], scale: item.Debt);
                 comparison.Add(item, $"{form}: bad debt", answer.BadDebt, lender["badDebtRealised"], scale: item.Debt);
                 comparison.Add(item, $"{form}: depositors' loss", answer.DepositLoss, lender["haircut"], scale: 1);
             }

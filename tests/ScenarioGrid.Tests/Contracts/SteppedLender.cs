@@ -48,9 +48,6 @@ internal sealed class SteppedLender
     /// <summary>The value of the collateral that keepers have received in a run of one tick.</summary>
     public double Received => Repaid + this["keeperProfit"];
 
-    /// <summary>The value of the collateral that the protocol has received in a run of one tick.</summary>
-    public double Fee => this["bonusPaid"] - this["keeperProfit"];
-
     /// <summary>Returns the value of a port in the latest tick.</summary>
     public double this[string port] => GetLane(port).Span[0];
 

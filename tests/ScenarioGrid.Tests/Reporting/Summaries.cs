@@ -12,7 +12,7 @@ internal static class Summaries
     public static RunSummary Summarise(this RunOutcome outcome) => new ReportData(outcome).Summarise();
 
     public static List<LabelledFinding> Find(this RunSummary summary, string code) =>
-        [.. summary.Findings.Where(finding => finding.Code == code)];
+        [.. summary.Findings.Where(finding => JsonValues.ToCode(finding.Code) == code)];
 
     public static List<string> GetSentences(this ReportData data, params FindingCode[] codes) =>
         [.. codes.SelectMany(code => data.Summarise().Find(JsonValues.ToCode(code))).Select(f => f.ToString())];

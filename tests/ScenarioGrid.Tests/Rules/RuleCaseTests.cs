@@ -61,16 +61,13 @@ public sealed class RuleCaseTests
     }
 
     [Theory]
-    [InlineData("30d", true)]
-    [InlineData("2d", false)]
-    public async Task Price_moves_count_as_not_tested_if_a_term_outlasts_the_horizon(string expiry, bool isListed)
+    [InlineData("30d", RunStatus.Open)]
+    [InlineData("2d", RunStatus.Pass)]
+    public async Task A_term_that_meets_a_price_must_end_within_the_horizon(string expiry, RunStatus expected)
     {
         var text = Read("expiry-after-horizon").Replace("expiry: 30d", $"expiry: {expiry}");
 
-        var result = await RunAsync(text);
-
-        Assert.Equal(RunStatus.Pass, result.Assessment.Status);
-        Assert.Equal(isListed, ListRow(result, "Not tested").Any(item => item.StartsWith("Price moves")));
+        Assert.Equal(expected, (await RunAsync(text)).Assessment.Status);
     }
 
     [Fact]

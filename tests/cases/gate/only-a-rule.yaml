@@ -9,7 +9,7 @@ scenario:
   tick: 4h
   instances:
     chain: {kind: proof-of-stake-chain}
-    rollup: {kind: optimistic-rollup, chain: chain, immutable: true}
+    rollup: {kind: optimistic-rollup, tvl: 2B USD, chain: chain, immutable: true}
 current: {rollup.window: 7d}
 presets:
   proposal: {rollup.window: 6d}

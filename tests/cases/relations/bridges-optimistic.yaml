@@ -16,3 +16,5 @@ scenario:
         defenderBudget: 1k USD, rational: false, fixed: all}
 limits:
   - bridge.stolen.p50 < 10M USD
+  - bridge.annualLoss < 10B USD
+  - bridge.pricedLoss < 10B USD

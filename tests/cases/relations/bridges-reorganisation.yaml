@@ -15,3 +15,4 @@ scenario:
     - {name: reorg, at: 2h, shock: chain-reorganisation, chain: chain, blocks: 6 blocks}
 limits:
   - network.reorgLoss.p50 < 1M USD
+  - network.annualLoss < 10B USD

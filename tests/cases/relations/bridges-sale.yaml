@@ -20,3 +20,4 @@ scenario:
 limits:
   - sale.liquidityLoss.p50 < 2M USD
   - bridge.stolen.p50 < 2M USD
+  - bridge.annualLoss < 10B USD

@@ -18,3 +18,4 @@ limits:
   - bridge.stolen.p50 < 15M USD
   - wrapped.price.p50 > 0.95 USD
   - wrapped.pegRatio.p50 > 0.95
+  - bridge.annualLoss < 10B USD

@@ -15,3 +15,4 @@ scenario:
     - {name: keys, at: 20m, shock: key-compromise, target: safe}
 limits:
   - safe.stolen.p50 < 15M USD
+  - safe.annualLoss < 10B USD

@@ -16,3 +16,4 @@ scenario:
 limits:
   - fund.paid.p50 < 12M USD
   - fund.unpaid.p50 < 1M USD
+  - bridge.annualLoss < 10B USD

@@ -20,3 +20,4 @@ scenario:
 limits:
   - thief.victimLoss.p50 < 1M USD
   - lending.badDebt.p50 < 1M USD
+  - feed.pricedLoss < 10B USD

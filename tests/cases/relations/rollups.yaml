@@ -10,10 +10,13 @@ scenario:
   stressTick: 1h
   instances:
     chain: {kind: proof-of-stake-chain}
-    rollup: {kind: optimistic-rollup, chain: chain, tvl: 300M USD, window: 1d, airgap: 12h, watchers: 3, bond: 1M USD}
+    rollup: {kind: optimistic-rollup, chain: chain, tvl: 300M USD, window: 1d, airgap: 12h, watchers: 3, bond: 1M USD,
+        immutable: true}
   stress:
     - {name: censor, at: 1h, attack: challenge-censorship, target: rollup, budget: 500M USD, claim: 100M USD,
         defenderBudget: 1k USD, rational: false, fixed: all}
 limits:
   - rollup.stolen.p50 < 10M USD
   - censor.victimLoss.p50 < 10M USD
+  - rollup.annualLoss < 10B USD
+  - rollup.pricedLoss < 10B USD

@@ -12,4 +12,4 @@ scenario:
       bucketCapacity: 5M USD, bucketRate: 1 USD/s}
   stress:
     - {name: keys, at: 1h, shock: key-compromise, target: bridge}
-limits: [bridge.stolen.p75 < 15M USD]
+limits: [bridge.stolen.p75 < 15M USD, bridge.annualLoss < 360k USD]

@@ -9,4 +9,4 @@ scenario:
   instances:
     bridge: {kind: multisig-bridge, signers: 5, threshold: 4, largestOrganisation: 1, keysPerOrganisation: 1, tvl: 300M
         USD, limit: none, keyCompromise: 0.2 /yr, keyRotation: 4 /yr, inflow: 4M USD/d, outflow: 4M USD/d}
-limits: [bridge.stolen.mean < 10M USD]
+limits: [bridge.stolen.mean < 10M USD, bridge.annualLoss < 21M USD]

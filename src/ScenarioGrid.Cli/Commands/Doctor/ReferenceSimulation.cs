@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "78437e2357db08eebefd3675c4e60bf156ddf548802b6ea54a7635ce8b38ad8a";
+    public const string Hash = "7579d7d5642aedfc5bac198974963ce37d95fcc85423ac3e4c28437142d8ba64";
 
     private const string Text = """
         version: 1

@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -285,16 +286,16 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         var pushes = blocks + Vec.Where(isBook, 1 / GetRestoredShare(i) - 1);
         var first = isBook.Any ? TargetBook.ComputePush(i, price, spotMultiple, isUpward) : push;
         var firstSurcharge = Vec.Where(isBook, first.Loss - push.Loss + (pushes - blocks) * fee * capitalPerBlock);
-        var standingCapital = standing / (1 - fee);
+        var standingCapital = standing.In / (1 - fee);
 
-        // The attacker pays the fee twice if it reverses the push itself.
-        var fees = fee * capitalPerBlock * Vec.Select(hasNoArbitrage, 2, isOpenMarket ? 1 : 2);
-        var inventoryValue = pushes * push.Out * lostShare;
+        var ownShare = Vec.Select(hasNoArbitrage, 1, Regime == ArbitrageRegime.Bribe ? 1 : 1 - ArbitragedShare);
+        var fees = ownShare * GetRoundTripFees(i, push) + (1 - ownShare) * fee * capitalPerBlock;
+        var inventoryValue = pushes * push.Out * (1 - ownShare);
         var capital = standingCapital + capitalPerBlock * (isOpenMarket ? pushes : 1 + lostShare * (blocks - 1));
         var cost = blocks * (lostShare * push.Loss + fees + GasCost.Compute(i, p.TradeGas))
             + firstSurcharge
             + inventoryValue * (fee + 0.5 * p.UnwindImpact)
-            + 2 * fee * standingCapital
+            + GetRoundTripFees(i, standing)
             + capital * (p.Financing * years);
         return (cost, capital);
     }
@@ -320,7 +321,7 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
 
         var push = ComputeRepeatedPush(i, price, hold.Multiple, venue, out var standing);
         var replaced = Vec.Where(pledges, Vec.Min(hold.Blocks * push.Out, wanted.Value));
-        var needsMore = pledges & (standing > 0) & (replaced < wanted.Value);
+        var needsMore = pledges & (standing.In > 0) & (replaced < wanted.Value);
         if (needsMore.None)
         {
             return new(replaced, 0);
@@ -368,7 +369,8 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         selfReverses &= baseIn > 0;
         var share = Vec.Where(selfReverses, Vec.Min(Trader.Inventory[i] / baseIn, 1));
         Vec amountIn = Vec.Min(Vec.Where(selfReverses, share * baseIn), Trader.Inventory[i]);
-        var amountOut = Vec.Where(selfReverses, share * quoteOut);
+        var atSpot = baseIn * Trader.Sales.Spot[i] * (1 - Trader.Sales.Fee[i]);
+        var amountOut = Vec.Where(selfReverses, GetOutputShare(share, quoteOut / atSpot) * quoteOut);
         var bribe = Regime == ArbitrageRegime.Bribe ? Vec.Max(amountOut - amountIn * price, 0) : 0;
         Trader.Inventory[i] -= amountIn;
         Trader.Cash[i] += amountOut - bribe;
@@ -384,10 +386,14 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         selfReverses &= quoteIn > 0;
         var share = Vec.Where(selfReverses, Vec.Min(Trader.Cash[i] / quoteIn, 1));
         var amountIn = Vec.Min(Vec.Where(selfReverses, share * quoteIn), Trader.Cash[i]);
-        var amountOut = Vec.Where(selfReverses, share * baseOut);
+        var atSpot = quoteIn / Trader.Sales.Spot[i] * (1 - Trader.Sales.Fee[i]);
+        var amountOut = Vec.Where(selfReverses, GetOutputShare(share, baseOut / atSpot) * baseOut);
         var cashLeft = Trader.Cash[i] - amountIn;
         var profit = Vec.Max(amountOut * price - amountIn, 0);
         var bribe = Regime == ArbitrageRegime.Bribe ? Vec.Min(profit, cashLeft) : 0;
+
+        // The profit is in tokens, so they pay what the cash cannot.
+        amountOut -= Regime == ArbitrageRegime.Bribe ? (profit - bribe) / price : 0;
         Trader.Inventory[i] += amountOut;
         Trader.Cash[i] = cashLeft - bribe;
         Trader.Bought[i] += amountOut;
@@ -453,15 +459,35 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         }
     }
 
+    /// <summary>Returns the fees of a push that the attacker reverses itself.</summary>
+    /// <remarks>
+    /// The second fee is paid in the asset that the push bought. If the first stays in a pool's reserves, the reversal
+    /// takes it out again, except for the share that the rest of those reserves hold.
+    /// </remarks>
+    private Vec GetRoundTripFees(int i, in PricePush push)
+    {
+        var fee = Trader.Sales.Fee[i];
+        var staysInReserves = !Trader.Sales.HasLadder[i] | TargetPool.Shape is not (null or GridShape);
+        return fee * (push.Out + Vec.Select(staysInReserves, push.Out, push.In / (1 - fee)));
+    }
+
+    /// <summary>Returns the share of a trade's output that its first part yields, on a constant-product curve.
+    /// </summary>
+    /// <param name="share">The part of the input.</param>
+    /// <param name="efficiency">The whole trade's mean price as a share of its first price.</param>
+    private static Vec GetOutputShare(Vec share, Vec efficiency) =>
+        share / Vec.Max(share + (1 - share) * Vec.Min(efficiency, 1), 1e-300);
+
     /// <summary>Returns the share of the consumed depth that the venue restores after each block.</summary>
     private Vec GetRestoredShare(int i) =>
         Recovery.Create(0, Trader.Sales.BlockInterval[i], Trader.Sales.RefillTime[i]).Share;
 
     /// <summary>
     /// Returns the part of a push that arbitrageurs reverse in one block. <paramref name="standing"/> receives the
-    /// input of the rest, if the attacker can recover it.
+    /// rest, if the attacker can recover it.
     /// </summary>
-    private PricePush ComputeRepeatedPush(int i, Vec price, Vec multiple, in VenueDepth venue, out Vec standing)
+    private PricePush ComputeRepeatedPush(
+        int i, Vec price, Vec multiple, in VenueDepth venue, out PricePush standing)
     {
         var push = venue.ComputePush(price, multiple);
         var share = GetRestoredShare(i);
@@ -472,13 +498,14 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         }
 
         var isPartial = (share < 1) & !HasNoArbitrage(i) & !isBook;
-        standing = Vec.Where(isPartial, (1 - share) * push.In);
+        standing = default;
         if (isPartial.None)
         {
             return push;
         }
 
         var rest = venue.ComputePush(price, venue.ScaleMultiple(price, multiple, 1 - share));
+        standing = PricePush.Select(isPartial, rest with { In = (1 - share) * push.In }, default);
         var reversed = share * push.In;
         var amountOut = Vec.Max(push.Out - rest.Out, 0) * Vec.Min(reversed / Vec.Max(push.In - rest.In, 1e-9), 1);
         var loss = Vec.Max(reversed - amountOut, 0);
@@ -527,7 +554,10 @@ public sealed class SpotManipulation(SpotManipulationParameters p, bool isUpward
         Vec tokens = 0;
         if (Regime != ArbitrageRegime.OpenMarket)
         {
-            paid += ArbitragedShare * push.Loss + 2 * Trader.Sales.Fee[i] * amountIn;
+            // A downward attacker holds only tokens.
+            var lost = ArbitragedShare * push.Loss + GetRoundTripFees(i, push);
+            paid += isUpward ? lost : 0;
+            tokens = isUpward ? 0 : -lost / price;
         }
         else if (isUpward)
         {

@@ -107,7 +107,6 @@ public sealed class Confirmations(ConfirmationParameters p) : Part
             yield return new AttackRoute("reorg", needs, Math.Min(maxPayout, p.DoubleSpendAmount), AnnualRate: null)
             {
                 IsEconomic = true,
-                Harms = [$"{self.Name}.reorgLoss"],
             };
         }
     }

@@ -130,11 +130,11 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     }
 
     /// <summary>Creates the figure of the amount that false messages from the source chain take.</summary>
-    internal ExactFigure CreateFalseDataLoss()
+    internal ExactFigure CreateFalseDataLoss(DetectionParameters detection)
     {
-        const string Definition = "The amount that false messages from a faulty source chain take at once, within the "
-            + "outflow limits. Their rate is unknown, so the annual loss omits them.";
-        double? Compute() => Math.Min(Tvl, new OutflowLimit(Limits).MaxInstantOutflow());
+        const string Definition = "The mean amount that false messages from a faulty source chain take until the "
+            + "bridge pauses. It ignores a guardian's pause. Their rate is unknown, so the annual loss omits them.";
+        double? Compute() => new FalseMessages(Limits, detection).GetMeanLoss(Tvl)[0];
         return new ExactFigure("falseDataLoss", "loss to false source data", Usd.Info, Definition, Compute) { Low = 0 };
     }
 }
@@ -178,7 +178,7 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     + "alike, so a crash does not lower the backing. Without it, the bridge locks dollars.")]
 [Slot("rollup", "Source rollup, for whose finality transfers wait. They stop while it is down, and a theft from it "
     + "takes the same share of the escrow.")]
-public sealed class Escrow(EscrowParameters p) : Part
+public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : Part
 {
     private const int HoldHours = 24;
     private const double Hour = 3600;
@@ -192,6 +192,9 @@ public sealed class Escrow(EscrowParameters p) : Part
 
     /// <summary>Bugs in the contracts.</summary>
     public ContractBugs ContractBugs { get; } = new(p.Bugs);
+
+    /// <summary>The false messages that the bridge has accepted.</summary>
+    public FalseMessages FalseMessages { get; } = new(p.Limits, detection);
 
     /// <summary>Requests for withdrawals.</summary>
     public WithdrawalDemand WithdrawalDemand { get; } = new(p);
@@ -285,6 +288,7 @@ public sealed class Escrow(EscrowParameters p) : Part
     [Reserve] [Bounds(0, 1)] public Lane<Fraction> Backing { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Publicly known backing ratio. It reflects a theft only after the theft is detected.</summary>
+    [Goal(MeasureGoal.Security)]
     [Bounds(0, 1)] public Lane<Fraction> KnownBacking { get; } = Lane.Output<Fraction>(1, Aggregation.Min);
 
     /// <summary>Stolen value divided by the value locked at the start.</summary>
@@ -393,25 +397,33 @@ public sealed class Escrow(EscrowParameters p) : Part
     }
 
     /// <summary>
-    /// Applies thefts at the source, and through bugs, hostile upgrades and any stolen keys. Returns the paths on which
-    /// one is stopped.
+    /// Applies thefts at the source, and through bugs, false messages, upgrades and any keys. Returns the paths on
+    /// which one is stopped.
     /// </summary>
-    /// <remarks>A theft uses the whole allowance, so it clears <paramref name="isOpen"/> for other thieves.</remarks>
-    public Mask Drain(in Tick tick, int i, Theft theft, ref Mask isOpen, in Intrusion keys = default)
+    public Mask Drain(in Tick tick, int i, Theft theft, Mask isOpen, in Intrusion keys = default)
     {
         var lostAtSource = Locked[i] * Vec.Max(ChainLoss.Step(i), RollupLoss.Step(i));
         RealiseLoss(i, lostAtSource);
         ScenarioLoss[i] += lostAtSource;
         theft.StolenFunds.Add(i, lostAtSource);
 
-        var intrusion = ContractBugs.Step(tick, i).Combine(keys);
-        var target = new Theft.Target(Locked[i], OutflowLimit, isOpen & ChainIsUp[i], Halted.IsOn(i));
+        var direct = ContractBugs.Step(tick, i).Combine(keys);
+        var intrusion = direct.Combine(FalseMessages.GetIntrusion(i));
+        var target = new Theft.Target(Locked[i], OutflowLimit, isOpen & ChainIsUp[i], Halted.IsOn(i))
+        {
+            Bound = FalseMessages.GetBound(i, direct.HasAccess),
+        };
         var outcome = theft.Step(tick, i, intrusion with { IsOwner = intrusion.IsOwner & ChainIsUp[i] }, target);
         RealiseLoss(i, outcome.Stolen);
+        if (FalseMessages.HasFalseMessages[i].Any)
+        {
+            OutflowLimit.RecordOutflow(i, Vec.Where(target.Bound.Applies, outcome.Stolen));
+            FalseMessages.Record(tick, i, outcome);
+        }
+
         ScenarioLoss[i] += outcome.StagedLoss;
         Pause(i, outcome.IsStopped);
         ContractBugs.Fix(i, outcome.IsStopped);
-        isOpen &= !(theft.IsDraining[i] | outcome.IsStopped);
         return outcome.IsStopped;
     }
 
@@ -430,39 +442,29 @@ public sealed class Escrow(EscrowParameters p) : Part
         .. Confirmations.GetRoutes(self, p.Tvl),
     ];
 
-    /// <summary>Returns the most that one forged message can steal.</summary>
-    /// <remarks>The thief chooses the moment, so honest transfers do not use up the limit for it.</remarks>
-    public Vec MaxTheft(int i) => Vec.Min(Locked[i], OutflowLimit.MaxInstantOutflow());
+    /// <summary>Returns the mean loss from a theft by false messages.</summary>
+    public Vec MaxTheft(int i) => FalseMessages.GetMeanLoss(Locked[i]);
 
-    /// <summary>Applies a theft by a forged message and pauses the bridge. Returns the value stolen.</summary>
-    public Vec Steal(int i, Mask where, Vec value)
+    /// <summary>Accepts false messages, on which <see cref="Drain"/> then acts.</summary>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="where">The paths on which they are accepted.</param>
+    /// <param name="isStaged">The paths on which a shock or an attack is the cause.</param>
+    /// <param name="claim">Their value. A thief who claims the whole mean loss takes whatever can leave.</param>
+    public void AcceptFalseMessages(int i, Mask where, Mask isStaged, Vec claim)
     {
-        if (where.None)
+        if (where.Any)
         {
-            return 0;
+            // The first thief chooses its moment, so honest transfers have not used up the daily limit.
+            var whole = p.Limits.HasGovernor ? p.Limits.DailyLimit.Value : OutflowLimit.Unlimited;
+            var daily = Vec.Select(LossRate[i] > 0, Vec.Min(OutflowLimit.DailyAllowance(i), whole), whole);
+            var amount = Vec.Select(claim >= (1 - 1e-9) * MaxTheft(i), Locked[i], claim);
+            FalseMessages.Accept(i, where, isStaged, amount, daily);
         }
-
-        // A repeated theft gets only what the limits have released since the last one.
-        var released = OutflowLimit.GetOpeningAllowance(i);
-        var allowed = Vec.Select(LossRate[i] > 0, Vec.Min(MaxTheft(i), released), MaxTheft(i));
-        var taken = Vec.Where(where, Vec.Min(value, allowed));
-        OutflowLimit.RecordTheft(i, taken);
-        OutflowLimit.RecordOutflow(i, taken);
-        RealiseLoss(i, taken);
-        Pause(i, where);
-        return taken;
     }
 
-    /// <summary>
-    /// Applies a theft on paths where all of the verifiers' nodes are compromised and report transfers that never
-    /// happened. Returns the value stolen.
-    /// </summary>
-    public Vec StealViaCompromisedNodes(int i, Mask isOpen)
-    {
-        var stolen = Steal(i, isOpen & ChainIsUp[i] & Hosting.WasDeceived(i), Locked[i]);
-        ScenarioLoss[i] += Vec.Where(Hosting.IsOutsideRate(i), stolen);
-        return stolen;
-    }
+    /// <summary>Accepts the transfers that the verifiers' nodes invent if all of them are compromised.</summary>
+    public void AcceptFromNodes(int i, Mask isOpen) =>
+        AcceptFalseMessages(i, isOpen & ChainIsUp[i] & Hosting.WasDeceived(i), Hosting.IsOutsideRate(i), Locked[i]);
 
     /// <summary>Pauses the bridge after a theft.</summary>
     public void Pause(int i, Mask where) =>

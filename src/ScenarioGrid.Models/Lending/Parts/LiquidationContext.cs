@@ -67,6 +67,9 @@ public struct LiquidationContext
     /// <summary>Debt of seized positions in excess of the market value of their collateral.</summary>
     public Vec Uncovered;
 
+    /// <summary>Part of keepers' bonus that exceeded the borrowers' equity, so that the lender bears it.</summary>
+    public Vec UnpaidBonus;
+
     /// <summary>Part of <see cref="Seized"/> that belongs to attackers' loans.</summary>
     public Vec SeizedFromAttackers;
 

@@ -99,9 +99,9 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     public Lane<Second> CascadePause { get; } = Lane.State<Second>();
 
     /// <summary>
-    /// Market value of the seized collateral, less refunds and the debt that it repaid, but not debt written off.
-    /// It is the borrowers' loss unless there is a write-off. If collateral is sold below the market price, the
-    /// write-off appears in both this measure and badDebt. Their sum is only an upper bound on the total loss.
+    /// Equity that borrowers lose in liquidations: the market value of the seized collateral, less refunds and the debt
+    /// that it repaid. A bonus above a borrower's equity is bad debt instead. Only in maker-lending does the write-off
+    /// after a cheap auction appear in both measures.
     /// </summary>
     /// <remarks>Debt that a stability pool or other borrowers take over counts as repaid. Collateral that is unsold at
     /// the end counts as sold at the market price.</remarks>

@@ -564,7 +564,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var debtUnitPrice = DebtUnitPrice(i);
         Liquidated[i] += context.ClosedDebt * debtUnitPrice;
         LiquidatedShare[i] += context.ClosedDebt / _p.Borrowers.Debt;
-        BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid) * debtUnitPrice;
+        BonusPaid[i] += (context.Seized * context.MarketPrice - debtRepaid - context.UnpaidBonus) * debtUnitPrice;
         LateLiquidations[i] = context.UnliquidatedDebt * debtUnitPrice;
         RealiseLoss(context.BadDebt, i);
     }

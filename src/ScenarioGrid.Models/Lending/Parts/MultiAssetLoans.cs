@@ -365,12 +365,15 @@ internal sealed class MultiAssetLoans : LoanMarket
         var (unitValue, unitDebt) = PriceFactors.GetMarketValues(closed.Legs, i);
         var closedDebt = closed.Debt * unitDebt;
         var isAttacker = position.Index == 0 && Book.AttackAsset >= 0;
-        var isHealthyAtMarket = position.CollateralShare * PriceFactors.GetMarketLimit(position.Legs, i)
-            >= position.DebtShare * PriceFactors.GetMarketValues(position.Legs, i).Debt;
+        var (rowValue, rowDebt) = PriceFactors.GetMarketValues(position.Legs, i);
+        var owed = position.DebtShare * rowDebt;
+        var isHealthyAtMarket = position.CollateralShare * PriceFactors.GetMarketLimit(position.Legs, i) >= owed;
+        ref var accounts = ref BookRows.RowAccounts[position.Index, i];
+        var equity = Vec.Select(accounts > 1, share, 1) * Vec.Max(position.CollateralShare * rowValue - owed, 0);
         Liquidated[i] += closedDebt;
         LiquidatedShare[i] += closed.Debt * (PathLeg.SumDebt(closed.Legs) / _p.Borrowers.Debt);
         FalseLiquidations[i] += Vec.Where(isHealthyAtMarket & !isAttacker, closedDebt);
-        BonusPaid[i] += closed.Collateral * unitValue - (closedDebt - badDebt);
+        BonusPaid[i] += Vec.Min(closed.Collateral * unitValue - (closedDebt - badDebt), equity);
         PriceFactors.Attribute(closed.Legs, closedDebt, badDebt, i);
         LossRates.RecordBacked(position.Row, badDebt, i);
         if (isAttacker)
@@ -378,7 +381,6 @@ internal sealed class MultiAssetLoans : LoanMarket
             AttackBadDebt[i] += Vec.Max(badDebt, closedDebt - closed.Collateral * unitValue);
         }
 
-        ref var accounts = ref BookRows.RowAccounts[position.Index, i];
         var closesAccounts = closed.Debt >= share * position.DebtShare;
         accounts = Vec.Max(accounts - Vec.Where(closesAccounts, share * accounts), 1);
         BookRows.Close(ref position, closed, selection, i);

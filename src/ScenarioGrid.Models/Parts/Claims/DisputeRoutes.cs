@@ -5,9 +5,6 @@ namespace ScenarioGrid.Models.Parts.Claims;
 /// <summary>The routes by which a fraudulent claim wins its dispute.</summary>
 internal static class DisputeRoutes
 {
-    /// <summary>The smallest claim that tests the defenders, as a share of the value locked (assumed).</summary>
-    public const double MinClaimShare = 0.1;
-
     private const string Unpriced = "The price depends on the defenders' funds. State them as 'defenderBudget' of a "
         + "challenge-censorship attack.";
 
@@ -23,16 +20,7 @@ internal static class DisputeRoutes
             .Where(other => other.Parameters is IDisputeAttack && other.GetTargets("target").Contains(self)).ToList();
         var priced = ListPriced(self, p, value, attackers.ConvertAll(attacker => (IDisputeAttack)attacker.Parameters))
             .Select(route => route.WithAttacks(attackers) with { HasDefence = RouteDeclarations.CanBePaused(self) });
-
-        // A small claim may not be worth its bond. It is then never made, and shows nothing about the watchers.
-        var serious = attackers.Where(
-            attacker => !attacker.IsStated("claim") || attacker.FindValue("claim") >= MinClaimShare * value);
-        var unrefuted = new AttackRoute("absent watchers", "an unrefuted claim", p.ClaimShare * value, fraudRate)
-        {
-            StagedBy = [.. serious.Select(attacker => attacker.Name)],
-            Outcome = $"{self.Name}.fraudAccepted",
-        };
-        return priced.Prepend(unrefuted).Select(route => route.Harming(self, "fraudAccepted"));
+        return priced.Prepend(new("absent watchers", "an unrefuted claim", p.ClaimShare * value, fraudRate));
     }
 
     private static IEnumerable<AttackRoute> ListPriced(

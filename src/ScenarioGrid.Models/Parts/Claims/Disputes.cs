@@ -295,6 +295,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         return LogitAttackChoice.Share(_fraudCost + forgeryCost, expectedGain, p.Rationality);
     }
 
+    /// <summary>Returns the annual rate of fraudulent claims that succeed without censorship or a proof.</summary>
+    public Vec GetFraudRate(Vec total) => p.FraudRate * AttackerShare(total, 0) * EstimatedFraudProbability;
+
     /// <summary>Opens a fraudulent claim, either at random or because an attacker has submitted one.</summary>
     /// <param name="tick">The current tick.</param>
     /// <param name="i">The vector of paths.</param>

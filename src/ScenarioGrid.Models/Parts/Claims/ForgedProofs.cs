@@ -112,10 +112,7 @@ public sealed class ForgedProofs(ForgeryParameters p) : Part
         {
             var attempts = RollupTrustAssumptions.GetClaimRate(0, p.FraudulentBlockRate, GetAttackerShare(0, value));
             var rate = attempts[0] * FraudProbability[0][0];
-            yield return new AttackRoute("forged proofs", "a broken proof system", p.ClaimShare * value, rate)
-            {
-                Harms = [$"{self.Name}.fraudAccepted"],
-            };
+            yield return new AttackRoute("forged proofs", "a broken proof system", p.ClaimShare * value, rate);
         }
     }
 

@@ -4,5 +4,5 @@ namespace ScenarioGrid.Models.Parts.Custody;
 internal interface IUpgradeAuthority
 {
     /// <summary>Returns the route of a hostile upgrade by an instance of the kind.</summary>
-    AttackRoute GetUpgradeRoute(IWiredInstance self, double? takes, double rate);
+    AttackRoute GetUpgradeRoute(double takes, double rate);
 }

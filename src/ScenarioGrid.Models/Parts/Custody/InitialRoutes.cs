@@ -1,5 +1,3 @@
-using ScenarioGrid.Models.Parts.Routes;
-
 namespace ScenarioGrid.Models.Parts.Custody;
 
 /// <summary>Reads attack routes from a started component, so that they use the simulation's inputs and code.</summary>
@@ -12,13 +10,9 @@ internal static class InitialRoutes
     };
 
     /// <summary>Returns the routes of an instance, or one unknown route if it cannot be started.</summary>
-    /// <remarks>Each route steals from the instance, in addition to the harm that it declares.</remarks>
     public static IEnumerable<AttackRoute> List<T>(IWiredInstance self, Func<T, IEnumerable<AttackRoute>> list)
-        where T : Component
-    {
-        var routes = Start<T>(self) is { } started ? list(started) : [Unknown];
-        return routes.Select(route => route.StealingFrom(self));
-    }
+        where T : Component =>
+        Start<T>(self) is { } started ? list(started) : [Unknown];
 
     /// <summary>Starts an instance. One that is connected to no other may lack its required slots.</summary>
     public static T? Start<T>(IWiredInstance self)

@@ -44,6 +44,10 @@ public sealed record OutflowLimitParameters : PartParameters, IConstrainedParame
 
     internal bool HasGovernor => Limit is Limiter.Governor or Limiter.Both;
 
+    /// <summary>Returns the most that a full bucket releases within the given time.</summary>
+    internal double GetBucketOutflow(double seconds) =>
+        HasBucket ? BucketCapacity + BucketRate * seconds : OutflowLimit.Unlimited;
+
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> Check() => [];
 
@@ -178,9 +182,6 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     /// <summary>Removes an outflow from the bucket at the end of a tick.</summary>
     public void Take(int i, Vec value) => Tokens[i] = Vec.Min(Vec.Max(Tokens[i] - value, 0), p.BucketCapacity);
 
-    /// <summary>Returns the value that both limiters allow before the tick's refill.</summary>
-    public Vec GetOpeningAllowance(int i) => Vec.Max(Vec.Min(Tokens[i] - _refill, DailyAllowance(i)), 0);
-
     /// <summary>Treats the bucket as having been full at the start of the tick.</summary>
     public void Fill(int i, Mask where) =>
         Tokens[i] = Vec.Max(Tokens[i], Vec.Where(where, p.BucketCapacity + _refill));
@@ -189,8 +190,5 @@ public sealed class OutflowLimit(OutflowLimitParameters p) : Part
     public void RecordTheft(int i, Vec value) => Tokens[i] -= Vec.Min(value, Vec.Max(Tokens[i], 0));
 
     /// <summary>Returns the most that a full bucket releases within the given time.</summary>
-    public double MaxBucketOutflow(double seconds) => HasBucket ? p.BucketCapacity + p.BucketRate * seconds : Unlimited;
-
-    /// <summary>Returns the most that both limiters release at one moment.</summary>
-    public double MaxInstantOutflow() => Math.Min(MaxBucketOutflow(0), HasGovernor ? p.DailyLimit : Unlimited);
+    public double MaxBucketOutflow(double seconds) => p.GetBucketOutflow(seconds);
 }

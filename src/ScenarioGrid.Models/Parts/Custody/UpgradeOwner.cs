@@ -66,7 +66,7 @@ public sealed class UpgradeOwner(OwnerParameters p) : Part
         return self.GetTargets(Slot) switch
         {
             [] => [route with { Note = $"The owner is not stated, so no upgrade is simulated; {Remedy}." }],
-            [{ Parameters: IUpgradeAuthority authority } council] => [authority.GetUpgradeRoute(council, value, rate)],
+            [{ Parameters: IUpgradeAuthority authority }] => [authority.GetUpgradeRoute(value, rate)],
             _ => [route with { AnnualRate = rate }],
         };
     }

@@ -89,9 +89,7 @@ public sealed class Hosting : Part
         {
             var needs = $"control of {string.Join(" and ", hosts)}";
             needs += hosts.Count > 1 ? ", or of one while the other is down" : "";
-            yield return new AttackRoute("nodes", needs, takes, DeceptionRate(0)[0])
-            {
-            };
+            yield return new AttackRoute("nodes", needs, takes, DeceptionRate(0)[0]);
         }
     }
 

@@ -5,9 +5,16 @@ namespace ScenarioGrid.Models.Rollups.Parts;
 /// <summary>Parameters of <see cref="Withdrawals"/>.</summary>
 public sealed record WithdrawalParameters : PartParameters
 {
-    /// <summary>Value locked at the start.</summary>
+    /// <summary>
+    /// Value locked at the start. Without it, the rollup is only a chain: it has no attack routes, and a campaign
+    /// cannot judge its losses, rob it or back a token with it.
+    /// </summary>
     [DisplayName("value locked")]
-    [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(2_000_000_000);
+    [RequiredFor(
+        "tvl", "stolen", "expectedLoss", "fraudAccepted", "fraudulentClaims", "exitQueue", "lockedCost", "fastExitFee",
+        "backing", "shortfall", "outflowMultiple", "exploits", "exitRate", "exitCapacity",
+        "initialBacking", "annualLoss", "quorumLoss", "pricedLoss")]
+    [Bounds(0, 1e12)] public Quantity<Usd> Tvl { get; init; } = new(0);
 
     /// <summary>
     /// Withdrawal requests per year as a share of the locked value. The default is 0.2 % a day (unverified).
@@ -150,7 +157,7 @@ public sealed class Withdrawals(WithdrawalParameters p, double hold) : Part
     [Outflow("usd")] public Lane<Usd> Exited { get; } = Lane.State<Usd>();
 
     /// <summary>Value locked, excluding pending withdrawals.</summary>
-    [Balance("usd")] [Bounds(0)] [DisplayName("value locked")]
+    [Balance("usd")] [Bounds(0)] [DisplayName("value locked")] [Goal(MeasureGoal.Security)]
     public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(p.Tvl, Aggregation.Final);
 
     /// <summary>Value locked and pending withdrawals, which a theft takes alike.</summary>

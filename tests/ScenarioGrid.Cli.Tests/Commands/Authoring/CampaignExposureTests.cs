@@ -20,7 +20,7 @@ public sealed class CampaignExposureTests : IDisposable
         current: {bridge.threshold: 3}
         presets: {proposal: {bridge.threshold: 5}}
         uncertainties: {bridge.commonCause: [6 %/yr]}
-        limits: [bridge.annualLoss < 50M USD]
+        limits: [bridge.annualLoss < 50M USD, other.annualLoss < 50M USD, other.pricedLoss < 400M USD]
         """;
 
     private readonly TempFolder _folder = new();

@@ -177,14 +177,18 @@ public class EscrowTests
     /// <summary>A bridge that accepts every message.</summary>
     private sealed class Run : Component
     {
+        private static readonly DetectionParameters AtOnce = new() { DetectionTime = new(0), ResponseTime = new(0) };
+
         public Run(EscrowParameters p, double seconds, int paths)
         {
-            Escrow = new Escrow(p);
+            Escrow = new Escrow(p, AtOnce);
             Harness = new Harness(this, paths, seconds);
             Harness.Set(Escrow.ChainIsUp, 1).Set(Escrow.Price, 1).Start();
         }
 
         public Escrow Escrow { get; }
+
+        public Theft Theft { get; } = new(AtOnce, new());
 
         public Harness Harness { get; }
 
@@ -204,7 +208,8 @@ public class EscrowTests
         protected override void Step(in Tick tick, int i)
         {
             var isOpen = Escrow.Open(tick, i);
-            Escrow.Steal(i, isOpen & ((Vec)ForgedAmount > 0), ForgedAmount);
+            Escrow.AcceptFalseMessages(i, isOpen & ((Vec)ForgedAmount > 0), isStaged: true, ForgedAmount);
+            Escrow.Drain(tick, i, Theft, isOpen);
             Escrow.Transfer(tick, i, draw: 3, isServed: true, verificationTime: 0);
             Escrow.Publish(tick, i, stolen: 0);
         }

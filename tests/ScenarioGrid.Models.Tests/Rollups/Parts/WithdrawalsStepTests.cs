@@ -27,7 +27,7 @@ public class WithdrawalsStepTests
 
     private sealed class Rollup : Component
     {
-        public Withdrawals Withdrawals { get; } = new(new(), Hold);
+        public Withdrawals Withdrawals { get; } = new(new() { Tvl = new(2e9) }, Hold);
 
         protected override void BeginTick(in Tick tick) => Withdrawals.Begin(tick, fraudRate: 0);
 

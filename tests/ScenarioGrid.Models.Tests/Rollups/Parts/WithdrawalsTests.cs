@@ -31,7 +31,7 @@ public class WithdrawalsTests
     [Fact]
     public void Withdrawals_do_not_age_while_they_are_held()
     {
-        var rollup = new Rollup(new() { EntryRate = new(0) }, 10 * Hour, loss: 0);
+        var rollup = new Rollup(new() { Tvl = new(2e9), EntryRate = new(0) }, 10 * Hour, loss: 0);
         var harness = new Harness(rollup, paths: 8, Hour).Set(rollup.Withdrawals.OutflowMultiple, 1).Start().Step(5);
         harness.Set(rollup.IsHeld, 1).Step(100);
         Assert.Equal(2e9, rollup.Withdrawals.Tvl.Span[0] + rollup.Withdrawals.Pending.Span[0], 1.0);

@@ -19,7 +19,7 @@ public class SweepGapTests
             bridge: {kind: multisig-bridge, tvl: 60M USD, immutable: true, limit: token-bucket, bucketRate: 24M USD/d,
               detectionTime: 0s, responseTime: 1h}
         costs: {lost-income: 1M USD - 3 % * bridge.bucketCapacity - 10k USD * bridge.threshold}
-        limits: [bridge.quorumLoss < 15.5M USD, bridge.threshold < 14.5]
+        limits: [bridge.quorumLoss < 15.5M USD, bridge.threshold < 14.5, bridge.annualLoss < 10B USD]
 
         """;
 

@@ -21,34 +21,27 @@ public sealed class AttackRouteGateTests
     private const string Annual = "bridge.annualLoss < 1B USD";
     private const string Contained = "bridge.stolen.p50 < 100M USD";
     private const string Indirect = "owner.keyCost.p50 < 1M USD";
-    private const string Backed = "bridge.backing.p50 > 50 %";
 
     [Theory]
     [InlineData(SoundOwner, Signers, Contained, true)]
     [InlineData(SoundOwner, Signers, Contained + ", " + Annual, false)]
-    [InlineData(WeakOwner, "", Contained, true)]
+    [InlineData(SoundOwner, "", Indirect, true)]
+    [InlineData(SoundOwner, "", Indirect + ", " + Annual, false)]
     [InlineData(WeakOwner, "", "bridge.quorumLoss < 100M USD", true)]
-    [InlineData(WeakOwner, "", "bridge.stolen.prob < 90 %", true)]
-    [InlineData(WeakOwner, Signers, Stolen, false)]
+    [InlineData(WeakOwner, Signers, Stolen, true)]
     [InlineData(WeakOwner, Signers, Contained + ", " + Annual, false)]
     [InlineData(WeakOwner, Signers, Contained + ", bridge.annualLoss > 1 USD", true)]
-    [InlineData(WeakOwner, Signers, Contained + ", other.annualLoss < 1B USD", true)]
-    [InlineData(SoundOwner, "", Backed, true)]
-    [InlineData(SoundOwner, "", Backed + ", " + Annual, false)]
-    [InlineData(SoundOwner, "", Indirect, false)]
-    [InlineData(WeakOwner, Signers, Indirect, true)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", severity: 0}", Contained, true)]
-    [InlineData(WeakOwner, Signers + ", " + Owner + ", organisations: 1}", Contained, true)]
-    public void A_route_beyond_the_limit_on_its_loss_needs_a_limit_on_the_annual_loss(
+    [InlineData(WeakOwner, Signers, Contained + ", bridge.pricedLoss < 1B USD", true)]
+    [InlineData(WeakOwner, Signers + ", " + Owner + "}", Stolen, true)]
+    public void Only_a_ceiling_on_its_own_annual_loss_accepts_a_route_of_keys(
         string owner, string stress, string limits, bool isOpen)
     {
-        var state = new StepRig(Create(owner, stress, limits)).Apply(PassCheckStep.HiddenLosses);
+        var campaign = Create(owner, stress, limits + ", other.annualLoss < 1B USD");
 
-        var assessment = AssumedChecks.Assess(state);
+        var assessment = AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses));
 
         Assert.Equal(isOpen ? StatusReason.LimitMissing : StatusReason.Checked, assessment.Reason);
         var reason = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.RouteNotLimited);
-        Assert.Equal(isOpen ? "bridge.upgrade" : null, reason?.Subject);
         Assert.Equal(isOpen ? "bridge.annualLoss" : null, reason?.Missing?.Figure);
     }
 

@@ -14,13 +14,12 @@ namespace ScenarioGrid.Tests.Analysis.PassChecks;
 public sealed class BandRouteTests
 {
     [Theory]
-    [InlineData("deviation: 5 %", "", "150k", true)]
-    [InlineData("deviation: 5 %", "", "160k", false)]
-    [InlineData("deviation: 3 %", "", "1k", false)]
-    [InlineData("deviation: 0.5 %", "", "1k", false)]
-    [InlineData("deviation: 5 %, heartbeat: 1m", "", "1k", false)]
-    [InlineData("deviation: 5 %", ", borrowCap: 15M USD, fillBorrowCap: false", "80k", false)]
-    public void A_band_beyond_the_margin_is_a_route(string feed, string cap, string limit, bool isOpen)
+    [InlineData("deviation: 5 %", "", 155e3)]
+    [InlineData("deviation: 3 %", "", 0)]
+    [InlineData("deviation: 0.5 %", "", 0)]
+    [InlineData("deviation: 5 %, heartbeat: 1m", "", 0)]
+    [InlineData("deviation: 5 %", ", borrowCap: 15M USD, fillBorrowCap: false", 78e3)]
+    public void A_band_beyond_the_margin_is_a_route(string feed, string cap, double takes)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
@@ -35,13 +34,13 @@ public sealed class BandRouteTests
                 feed: {kind: push-feed, market: token, {{feed}}}
                 lender: {kind: cdp-lending, oracle: feed, router: pool, debt: 10M USD, initialUtilisation: 50 %,
                   liquidationThreshold: 97 %, borrowGap: 0.5 %, liquidationBonus: 1 %{{cap}}}
-            limits: [lender.badDebt.p95 < {{limit}} USD]
+            limits: [lender.badDebt.p95 < 1M USD]
             """);
 
         var assessment = AssumedChecks.Assess(new StepRig(campaign).Apply(PassCheckStep.HiddenLosses));
 
         var route = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.RouteProfitable);
-        Assert.Equal(isOpen ? "feed.stale price at lender" : null, route?.Subject);
+        Assert.Equal(takes, route?.GetFigure("takes") ?? 0, tolerance: 1e3);
     }
 
     /// <remarks>

@@ -20,6 +20,7 @@ public sealed class HorizonCheckTests
     private const string Crash = "{name: crash, shock: price-jump, market: eth, recovery: 0s, size: -50 %, ";
     private const string SlowCrash = Crash + "at: 45m, fall: 2h}";
     private const string EarlyCrash = Crash + "at: 20m, fall: 5m}";
+    private const string Accepted = "bridge.annualLoss < 10B USD";
     private const string Realised = "limits: [book.liquidated.p75 < 2M USD]";
 
     [Theory]
@@ -83,7 +84,7 @@ public sealed class HorizonCheckTests
     [InlineData("bridge.downtime.p75 < 2d", "10m", StatusReason.HiddenLoss)]
     [InlineData("bridge.downtime.p75 < 9d, bridge.stolen.p75 < 30M USD", "10m", StatusReason.Checked)]
     public void A_theft_is_continued_until_it_is_noticed(string limit, string detectionTime, StatusReason expected) =>
-        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, $"limits: [{limit}]"))).Reason);
+        Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, $"limits: [{limit}, {Accepted}]"))).Reason);
 
     [Fact]
     public void A_theft_is_continued_for_the_longest_listed_detection_time()
@@ -102,7 +103,8 @@ public sealed class HorizonCheckTests
     [InlineData("2d", StatusReason.HiddenLoss)]
     public void A_continued_sum_counts_its_losses_but_not_its_running_costs(string detectionTime, StatusReason expected)
     {
-        const string Rest = "measures: {cost: bridge.stolen + 10000 * bridge.keyCost}\nlimits: [cost.p75 < 45M USD]";
+        const string Rest = "measures: {cost: bridge.stolen + 10000 * bridge.keyCost}\n"
+            + $"limits: [cost.p75 < 45M USD, {Accepted}]";
         Assert.Equal(expected, Assess(Apply(CreateTheft(detectionTime, Rest))).Reason);
     }
 

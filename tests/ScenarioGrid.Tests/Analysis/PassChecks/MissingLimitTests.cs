@@ -13,9 +13,10 @@ public sealed class MissingLimitTests
 {
     private const string Keys = "{name: keys, at: 1h, shock: key-compromise, target: bridge}";
     private const string Wait = "bridge.keyCost.p50 < 1M USD";
+    private const string Accepted = ", bridge.annualLoss < 10B USD";
 
     [Fact]
-    public async Task Pasting_the_missing_limits_settles_a_theft_and_the_routes_that_they_bind()
+    public async Task Pasting_the_missing_limits_settles_a_theft_and_its_routes()
     {
         var open = await AssessAsync(CreateBridge(Keys, Wait));
         var missing = ListMissing(open);
@@ -33,7 +34,7 @@ public sealed class MissingLimitTests
     public async Task A_staged_theft_after_the_horizon_needs_a_limit(string stress, bool succeeds)
     {
         // The upgrade takes effect 13 hours into a scenario of 8 hours, and takes the whole 300M USD.
-        var assessment = await AssessAsync(CreateBridge(stress, Wait, "upgradeDelay: 12h"));
+        var assessment = await AssessAsync(CreateBridge(stress, Wait + Accepted, "upgradeDelay: 12h"));
 
         var theft = assessment.Findings.SingleOrDefault(finding => finding.Code == FindingCode.LossNotLimited);
 
@@ -47,7 +48,7 @@ public sealed class MissingLimitTests
         // A fifth of the paths lose their keys in the years for which an unnoticed theft could go on.
         const string Stress = "{at: 1h, shock: key-compromise, target: bridge, organisations: 1}";
 
-        var text = CreateBridge(Stress, Wait).Replace("detectionTime: 30m", "detectionTime: 300d");
+        var text = CreateBridge(Stress, Wait + Accepted).Replace("detectionTime: 30m", "detectionTime: 300d");
 
         Assert.Empty(ListMissing(await AssessAsync(text)));
     }
@@ -57,7 +58,7 @@ public sealed class MissingLimitTests
     [InlineData("bridge.stolen.sd < 400M USD", StatusReason.LimitMissing)]
     [InlineData("bridge.stolen.p50 < 400M USD", StatusReason.Checked)]
     public async Task A_limit_that_ignores_most_paths_covers_no_loss(string limit, StatusReason expected) =>
-        Assert.Equal(expected, (await AssessAsync(CreateBridge(Keys, limit))).Reason);
+        Assert.Equal(expected, (await AssessAsync(CreateBridge(Keys, limit + Accepted))).Reason);
 
     [Theory]
     [InlineData(2, StatusReason.Checked)]
@@ -75,7 +76,7 @@ public sealed class MissingLimitTests
               instances: {bridge: {kind: multisig-bridge, tvl: 300M USD, signers: 9, threshold: 6} }
               stress: [{name: keys, at: 1h, shock: key-compromise, target: bridge, organisations: 1}]
             assumptions: {keys.organisations: [{{organisations}}]}
-            limits: [bridge.runningCost.p90 < 1M USD]
+            limits: [bridge.runningCost.p90 < 1M USD{{Accepted}}]
             """;
 
         Assert.Equal(expected, (await AssessAsync(text)).Reason);

@@ -100,7 +100,7 @@ public sealed class SlotLimitTests
     [Theory]
     [InlineData("custodian", "uncertainties: {}", StatusReason.Condition)]
     [InlineData("bridge", "uncertainties: {}\nsweep: {token.bridge: [custodian]}", StatusReason.Condition)]
-    [InlineData("bridge", "uncertainties: {bridge: [custodian]}", StatusReason.Condition)]
+    [InlineData("bridge", "uncertainties: {token.bridge: [custodian]}", StatusReason.Condition)]
     [InlineData("custodian", "uncertainties: {}\nsweep: {token.bridge: [bridge]}", StatusReason.Checked)]
     public void A_limit_must_hold_at_the_peak_that_the_chosen_kind_declares(
         string declared, string choice, StatusReason expected)
@@ -112,7 +112,8 @@ public sealed class SlotLimitTests
                 custodian: {kind: custodian, market: eth, verifyingShare: 0 %, leakRate: 0 /yr}
                 token: {kind: peg-market, bridge: {{declared}} }
             {{choice}}
-            limits: [token.bridge.knownBacking.p50 > 95 %, custodian.reserveShortfall.p50 < 10B USD]
+            limits: [token.bridge.knownBacking.p50 > 95 %, custodian.reserveShortfall.p50 < 10B USD,
+                     bridge.annualLoss < 10B USD]
             """);
 
         Assert.Equal(expected, GetReason(campaign));
@@ -131,7 +132,7 @@ public sealed class SlotLimitTests
                 second: {kind: multisig-bridge, bugRate: 1 /yr}
                 token: {kind: peg-market, bridge: first}
             uncertainties: {token.bridge: [second]}
-            limits: [token.bridge.stolen.p50 < 10B USD]
+            limits: [token.bridge.stolen.p50 < 10B USD, first.annualLoss < 10B USD, second.annualLoss < 10B USD]
             """);
 
         Assert.Equal(StatusReason.Checked, GetReason(campaign));
@@ -155,7 +156,7 @@ public sealed class SlotLimitTests
                 token: {kind: peg-market, underlying: eth, bridge: bridge}
                 pool: {kind: constant-product-venue, market: token}
             uncertainties: {}
-            limits: [bridge.stolen.p50 < 10B USD]
+            limits: [bridge.stolen.p50 < 10B USD, bridge.annualLoss < 10B USD]
             """);
 
         Assert.Equal(expected, GetReason(campaign));

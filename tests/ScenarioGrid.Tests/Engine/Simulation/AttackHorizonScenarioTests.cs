@@ -31,7 +31,7 @@ public class AttackHorizonScenarioTests
             $"{Chain}, victim: {{kind: optimistic-bridge, chain: chain, window: 5h, limit: none}}",
             "resourceRatio: none, paymentPerBlock: 1B USD, claim: 1k USD"),
         new("challenge-censorship", "target: victim, budget: 10B USD",
-            $"{Chain}, victim: {{kind: optimistic-rollup, chain: chain, window: 5h}}",
+            $"{Chain}, victim: {{kind: optimistic-rollup, tvl: 2B USD, chain: chain, window: 5h}}",
             "resourceRatio: none, paymentPerBlock: 1B USD"),
         new("double-spend", "target: desk, budget: 1B USD",
             "mined: {kind: proof-of-work-chain, market: token, rentableHash: 2}, "
@@ -99,6 +99,25 @@ public class AttackHorizonScenarioTests
 
             Assert.Equal((setup, 0), (setup, mean("it.attempted")));
             Assert.InRange(mean("it.blockedBy"), (int)AttackBlocker.NoOpportunity, (int)AttackBlocker.Unreachable);
+        }
+    }
+
+    /// <remarks>An estimate that is too high lets a rational attacker decline an attack that pays.</remarks>
+    [Theory]
+    [MemberData(nameof(AttackKinds))]
+    public void An_attackers_estimate_agrees_with_the_forced_attack(string kind)
+    {
+        foreach (var setup in GetSetups(kind))
+        {
+            var forced = setup with { Settings = setup.Settings + ", rational: false" };
+            var mean = CampaignRun.Means(forced.ToCampaign(LongHorizonHours));
+            var rational = CampaignRun.Means(setup.ToCampaign(LongHorizonHours));
+
+            var cost = mean("it.victimLoss") - mean("it.profit");
+            var hasEstimate = BuiltInComponents.Catalog.Components[kind].FindPort("expectedCost") is not null;
+            var estimate = hasEstimate ? mean("it.expectedCost") : 0;
+            Assert.True(estimate <= 1.1 * cost + 1e3, $"{setup} is estimated at {estimate}, and costs {cost}");
+            Assert.Equal((setup, mean("it.profit") > 0), (setup, rational("it.attempted") > 0));
         }
     }
 

@@ -11,7 +11,7 @@ public class AttackResourceScenarioTests
         + "unbondingTime: 21d, faultRate: 0 /yr, securedValue: 12M USD}";
 
     private const string Rollup =
-        "chain: {kind: proof-of-stake-chain}, victim: {kind: optimistic-rollup, chain: chain, window: 5h}";
+        "chain: {kind: proof-of-stake-chain}, victim: {kind: optimistic-rollup, tvl: 2B USD, chain: chain, window: 5h}";
 
     private const string Desk = "mined: {kind: proof-of-work-chain, market: token, rentableHash: 2}, "
         + "victim: {kind: exchange-deposits, chain: mined, confirmations: 30 blocks}";

@@ -17,7 +17,7 @@ public class CorruptedChainScenarioTests
         rollup: {kind: optimistic-rollup, chain: l1, tvl: 2B USD, {{Sound}}}
         sibling: {kind: optimistic-rollup, chain: l1, tvl: 100M USD, {{Sound}}}
         child: {kind: optimistic-rollup, chain: rollup, tvl: 10M USD, {{Sound}}}
-        stranger: {kind: optimistic-rollup, chain: elsewhere, {{Sound}}}
+        stranger: {kind: optimistic-rollup, tvl: 2B USD, chain: elsewhere, {{Sound}}}
         bridge: {kind: light-client-bridge, stake: stake, tvl: 30M USD, inflow: 0 USD/s, outflow: 0 USD/s,
           immutable: true, bugRate: 0 /yr}
         token: {kind: peg-market, bridge: rollup, spot: 2000 USD, par: 2000 USD, pegVolatility: 0 %/yr,

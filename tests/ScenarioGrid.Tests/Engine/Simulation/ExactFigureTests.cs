@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Checks;
@@ -33,7 +34,7 @@ public class ExactFigureTests
     [InlineData("assumptions: {careful.theftRate: [1.5 %/yr]}", RunStatus.Pass)]
     [InlineData("assumptions: {careful.theftRate: [3 %/yr]}", RunStatus.Open)]
     [InlineData("presets: {proposal: {box.funds: 150M USD}}", RunStatus.Pass)]
-    [InlineData("presets: {proposal: {careless.funds: 150M USD}}", RunStatus.Open)]
+    [InlineData("presets: {proposal: {careless.funds: 20B USD}}", RunStatus.Fail)]
     public async Task A_figure_follows_every_setting_on_which_it_depends(string section, RunStatus expected) =>
         Assert.Equal(expected, (await AssessAsync(Limit + section)).Status);
 
@@ -67,11 +68,12 @@ public class ExactFigureTests
     }
 
     [Fact]
-    public async Task A_pass_names_the_priced_route_that_the_annual_loss_leaves_out()
+    public async Task A_route_that_pays_is_open_until_its_own_figure_is_limited()
     {
-        var finding = Assert.Single((await AssessAsync(Limit)).Findings, f => f.Code == FindingCode.RouteNotRated);
+        var assessment = await AssessAsync(Limit, "annualLoss");
 
-        Assert.Equal(("box", "bribe", FindingSeverity.Warning), (finding.Parent, finding.Subject, finding.Severity));
+        Assert.Equal(RunStatus.Open, assessment.Status);
+        Assert.Contains(assessment.Findings, finding => $"{finding.Missing}" == "box.pricedLoss < 120M USD");
     }
 
     [Theory]
@@ -106,9 +108,16 @@ public class ExactFigureTests
         Assert.Equal([0.5, null], new ExactAnalysis(box).GetRoutes("box").Select(route => route.AnnualRate));
     }
 
-    private static async Task<RunAssessment> AssessAsync(string sections)
+    private static Task<RunAssessment> AssessAsync(string sections) =>
+        AssessAsync(sections, "annualLoss", "pricedLoss");
+
+    /// <summary>Runs a campaign in which generous limits on some figures accept the routes of all boxes.</summary>
+    private static async Task<RunAssessment> AssessAsync(string sections, params string[] figures)
     {
-        var campaign = TestCampaigns.Parse(Write(sections), Catalog);
+        string[] boxes = ["box", "careful", "careless"];
+        var accepted = boxes.SelectMany(box => figures.Select(figure => $"{box}.{figure} < 1B USD, "));
+        var text = Write(sections.Replace("limits: [", "limits: [" + string.Concat(accepted)));
+        var campaign = TestCampaigns.Parse(Regex.Replace(text, ".*unrated: .*\n", ""), Catalog);
         return (await CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 1 })).Assessment;
     }
 

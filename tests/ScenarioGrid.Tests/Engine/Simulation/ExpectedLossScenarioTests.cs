@@ -36,14 +36,15 @@ public class ExpectedLossScenarioTests
         ("exchange-deposits, chain: mined, doubleSpends: 0 /yr, depositLimit: 1B USD",
             "mined: {kind: proof-of-work-chain, market: eth, rentableHash: 2}",
             "attack: double-spend, target: victim, budget: 1B USD", "stolen"),
-        ("optimistic-rollup, chain: chain, window: 1h, moves: 1", "", Censorship, "stolen"),
-        ("optimistic-rollup, chain: chain, council: council", Council, $"{StolenKeys}, target: council", "stolen"),
-        ("validity-rollup, chain: chain, prover: prover, council: council", $"{Prover}, {Council}",
+        ("optimistic-rollup, tvl: 2B USD, chain: chain, window: 1h, moves: 1", "", Censorship, "stolen"),
+        ("optimistic-rollup, tvl: 2B USD, chain: chain, council: council", Council, $"{StolenKeys}, target: council",
+            "stolen"),
+        ("validity-rollup, tvl: 2B USD, chain: chain, prover: prover, council: council", $"{Prover}, {Council}",
             $"{StolenKeys}, target: council", "stolen"),
         ("multisig-bridge, council: council", Council, $"{StolenKeys}, target: council", "stolen"),
         ("council-treasury, council: council", Council, $"{StolenKeys}, target: council", "stolen"),
         ("optimistic-bridge, chain: chain", "", Bug, "stolen"),
-        ("validity-rollup, chain: chain, prover: prover", Prover, Bug, "stolen"),
+        ("validity-rollup, tvl: 2B USD, chain: chain, prover: prover", Prover, Bug, "stolen"),
         ("council-treasury, market: eth", "", $"{StolenKeys}, target: victim", "stolen"),
         ("validator-stake, market: eth, securedValue: 200B USD", "", $"{Bribery}, target: victim", "stolen"),
         ("restaking-network, stake: stake, restakedShare: 0.1 %, operatorFaults: 100 /yr", WeakStake,
@@ -85,7 +86,7 @@ public class ExpectedLossScenarioTests
     [InlineData("optimistic-bridge, chain: chain, watchers: 0, fraudRate: 100 /yr, limit: none", "")]
     [InlineData("multisig-bridge, bugRate: 100 /yr", "")]
     [InlineData("multisig-bridge, council: council", "council: {kind: security-council, commonCause: 100 /yr}")]
-    [InlineData("optimistic-rollup, chain: chain, bugRate: 100 /yr", "")]
+    [InlineData("optimistic-rollup, tvl: 2B USD, chain: chain, bugRate: 100 /yr", "")]
     public void A_random_theft_is_counted_only_at_its_rate(string victim, string others)
     {
         var means = Run(

@@ -65,7 +65,8 @@ public class FaultyOracleScenarioTests
         var campaign = TestCampaigns.Parse(TestCampaigns.ReadCase("oracle-too-low"));
 
         Assert.Equal(Verdict.Fail, CampaignRuns.RunAllCells(campaign).Frontier.Cells[0].Limits[0].Verdict);
-        Assert.InRange(CampaignRun.Means(TestCampaigns.ReadCase("oracle-too-low"))("moonwell.bonusPaid"), 2.5e6, 4e6);
+        var mean = CampaignRun.Means(TestCampaigns.ReadCase("oracle-too-low"));
+        Assert.InRange(mean("moonwell.bonusPaid") + mean("moonwell.badDebt"), 2.5e6, 4e6);
     }
 
     [Theory]
@@ -142,16 +143,31 @@ public class FaultyOracleScenarioTests
     }
 
     [Theory]
-    [InlineData("cdp-lending")]
-    [InlineData("compound-lending")]
-    [InlineData("maker-lending")]
-    public void Borrowers_lose_the_market_value_of_collateral_that_is_sold_for_almost_nothing(string kind)
+    [InlineData("cdp-lending", true)]
+    [InlineData("compound-lending", true)]
+    [InlineData("maker-lending", false)]
+    public void Borrowers_and_the_lender_lose_the_market_value_of_collateral_that_is_sold_for_almost_nothing(
+        string kind, bool excludesBadDebt)
     {
         var faulty = Run(kind, [FalsePrice]);
         var healthy = Run(kind, [FrozenFeed]);
 
         var collateralTaken = healthy("it.collateralValue") - faulty("it.collateralValue");
-        Assert.InRange(faulty("it.bonusPaid") / collateralTaken, 0.98, 1.02);
+        var lost = faulty("it.bonusPaid") + (excludesBadDebt ? faulty("it.badDebt") : 0);
+        Assert.InRange(lost / collateralTaken, 0.98, 1.02);
+    }
+
+    [Theory]
+    [InlineData("cdp-lending")]
+    [InlineData("compound-lending")]
+    public void Borrowers_whose_collateral_is_worth_less_than_their_debt_pay_no_bonus(string kind)
+    {
+        var insolvent = Run(kind, ["{at: 1h, shock: price-jump, market: eth, size: -99 %}"]);
+        var solvent = Run(kind, ["{at: 1h, shock: price-jump, market: eth, size: -15 %}"]);
+
+        Assert.InRange(insolvent("it.liquidated"), 1e6, double.MaxValue);
+        Assert.InRange(insolvent("it.bonusPaid") / insolvent("it.liquidated"), 0, 1e-4);
+        Assert.InRange(solvent("it.bonusPaid") / solvent("it.liquidated"), 0.02, 0.1);
     }
 
     [Fact]

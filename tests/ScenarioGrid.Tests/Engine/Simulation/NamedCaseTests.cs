@@ -69,7 +69,7 @@ public class NamedCaseTests
         var campaign = TestCampaigns.Parse(
             Text + "  - both.p50 < 1M USD\nmeasures: {both: bridge.stolen + bridge.queue}");
 
-        var limits = campaign.Limits.Skip(2).ToList();
+        var limits = campaign.Limits.TakeLast(2).ToList();
 
         Assert.Equal(["both.p50 in busy-day < 1M USD", "both.p50 in theft < 1M USD"], limits.Select(l => l.Text));
         Assert.Equal([0, 1], limits.SelectMany(limit => campaign.GetCases(limit.Measure)));

@@ -76,7 +76,7 @@ public class RollupScenarioTests
               instances:
                 ethereum: {kind: proof-of-stake-chain}
                 council: {kind: security-council, upgradeDelay: 0s, missProbability: 1 %}
-                rollup: {kind: optimistic-rollup, chain: ethereum, council: council, airgap: 3.5d}
+                rollup: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, council: council, airgap: 3.5d}
               stress:
                 - {name: thieves, at: {{at}}, shock: key-compromise, target: council}
             objectives:
@@ -103,9 +103,11 @@ public class RollupScenarioTests
             ethereum: {kind: proof-of-stake-chain}
             prover: {kind: prover-fleet, chain: ethereum, {{prover}}}
             council: {kind: security-council, missProbability: 1 %, upgradeDelay: {{upgradeDelay}}}
-            rollup: {kind: validity-rollup, chain: ethereum, prover: prover, council: council, bugRate: 0 /yr,
+            rollup: {kind: validity-rollup, tvl: 2B USD, chain: ethereum, prover: prover, council: council,
+                bugRate: 0 /yr,
                      executionDelay: {{executionDelay}}{{(rollup.Length > 0 ? ", " + rollup : "")}}}
-            both: {kind: optimistic-rollup, chain: ethereum, prover: prover, council: council, airgap: 3.5d,
+            both: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, prover: prover, council: council,
+                airgap: 3.5d,
                    bugRate: 0 /yr}
         objectives:
           robustness: minimise rollup.expectedLoss.mean

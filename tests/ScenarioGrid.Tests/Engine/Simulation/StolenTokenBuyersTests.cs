@@ -106,7 +106,8 @@ public class StolenTokenBuyersTests
     {
         var limit = $"{Bucket(3, hourlyRate)}, detectionTime: 0s, responseTime: 30m";
         var theft = new Theft(60, limit, $"{ConstantProduct}, liquidity: 1M USD") { Paths = 128 };
-        var campaign = TestCampaigns.Parse(theft.Format() + "\nlimits: [thief.victimLoss.p95 < 16M USD]");
+        var campaign = TestCampaigns.Parse(
+            theft.Format() + "\nlimits: [thief.victimLoss.p95 < 16M USD, bridge.annualLoss < 10B USD]");
 
         var result = await CampaignRunner.RunAsync(campaign, new CampaignRunOptions { Workers = 1 });
 

@@ -44,7 +44,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
             nodes: {kind: shared-host}
             bridge: {kind: multisig-bridge, host: nodes, tvl: 200M USD, limit: token-bucket,
               bucketRate: 200 USD/s, bucketCapacity: 100M USD,
-                     inflow: 0 USD/s, outflow: 0 USD/s, immutable: true, detectionTime: 365d}
+                     inflow: 0 USD/s, outflow: 0 USD/s, immutable: true, detectionTime: 0s, responseTime: 0s}
             wrapped: {kind: peg-market, bridge: bridge, spot: 2000 USD, par: 2000 USD, supply: 100k token,
                       runSpeed: 0 /yr, pegReversion: 40k /yr}
             north-pool: {kind: constant-product-venue, chain: north, market: wrapped, liquidity: 300M USD}
@@ -71,7 +71,7 @@ public sealed class StolenTokenScenarioTests : IDisposable
     private static readonly string[] SlowTheft =
     [
         "forgery.severity=0", "keys.severity=1", "bridge.bucketCapacity=0 USD", "bridge.bucketRate=5k USD/s",
-        "thief.pace=0 USD/s",
+        "bridge.detectionTime=365d", "thief.pace=0 USD/s",
     ];
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scenariogrid-stolen-");

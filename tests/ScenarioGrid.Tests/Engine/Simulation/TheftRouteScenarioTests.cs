@@ -15,7 +15,7 @@ public class TheftRouteScenarioTests
     private const string Escrow = "chain: chain, inflow: 0 USD/s, outflow: 0 USD/s";
     private const string Multisig = $"multisig-bridge, {Escrow}";
     private const string Treasury = "council-treasury, value: 300M USD, spending: 0 USD/s";
-    private const string Disputes = "window: 2h, moves: 1, claimShare: 50 %";
+    private const string Disputes = "window: 8h, moves: 1, claimShare: 50 %";
     private const string Keys = "{at: 1h, shock: key-compromise, target: it}";
     private const string Bug = "{at: 1h, shock: bug-exploit, target: it}";
     private const string Upgrade = "{at: 1h, shock: key-compromise, target: owner}";
@@ -29,8 +29,8 @@ public class TheftRouteScenarioTests
         $"{Treasury}, {Limits}, council: owner",
         $"optimistic-bridge, {Escrow}, {Limits}, {Disputes}, council: owner, host: host",
         $"light-client-bridge, {Escrow}, {Limits}, claimShare: 50 %, council: owner, stake: stake, prover: prover",
-        "optimistic-rollup, chain: chain, window: 2h, moves: 1, council: owner",
-        "validity-rollup, chain: chain, claimShare: 50 %, council: owner, prover: prover",
+        "optimistic-rollup, tvl: 2B USD, chain: chain, window: 2h, moves: 1, council: owner",
+        "validity-rollup, tvl: 2B USD, chain: chain, claimShare: 50 %, council: owner, prover: prover",
     ];
 
     [Theory]
@@ -103,7 +103,7 @@ public class TheftRouteScenarioTests
     [InlineData("censorship", "none")]
     public void A_dispute_is_won_just_above_the_price_of_its_route(string name, string ratio)
     {
-        const string Rollup = "optimistic-rollup, chain: chain, window: 8h, moves: 1, bond: 1B USD";
+        const string Rollup = "optimistic-rollup, tvl: 2B USD, chain: chain, window: 8h, moves: 1, bond: 1B USD";
         string Attack(double? budget) => $"{{{Claim}, resourceRatio: {ratio}, budget: {budget:0} USD}}";
         var route = Analyse(Create(Rollup, Attack(1))).GetRoutes("it").Single(r => r.Name == name);
         var price = route.Capital ?? route.Cost;
@@ -125,7 +125,7 @@ public class TheftRouteScenarioTests
     [InlineData("true", true)]
     public void An_unstated_owner_leaves_the_annual_loss_unknown(string immutable, bool isKnown)
     {
-        var campaign = Create($"optimistic-rollup, chain: chain, immutable: {immutable}");
+        var campaign = Create($"optimistic-rollup, tvl: 2B USD, chain: chain, immutable: {immutable}");
         Assert.Equal(isKnown, Compute(campaign, ExactFigure.AnnualLoss) is not null);
     }
 
@@ -142,7 +142,7 @@ public class TheftRouteScenarioTests
     [Theory]
     [InlineData("multisig-bridge, signers: 5, threshold: 6", "threshold")]
     [InlineData("multisig-bridge, council: owner, immutable: true", "immutable")]
-    [InlineData("optimistic-rollup, chain: chain, council: owner, immutable: true", "immutable")]
+    [InlineData("optimistic-rollup, tvl: 2B USD, chain: chain, council: owner, immutable: true", "immutable")]
     [InlineData("council-treasury, bucketCapacity: 1M USD, bucketRate: 1 USD/s", "bucketCapacity")]
     public void Bad_input_gets_one_message(string system, string parameter) =>
         Assert.Contains(parameter, Assert.Single(Read(Write(system, "")).Sorted()).Message, StringComparison.Ordinal);

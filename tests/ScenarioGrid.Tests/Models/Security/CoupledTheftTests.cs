@@ -15,6 +15,7 @@ namespace ScenarioGrid.Tests.Models.Security;
 public class CoupledTheftTests
 {
     private const string Theft = "gate/bridge-reopens";
+    private const string Accepted = "bridge.annualLoss < 1B USD";
     private const string Closed = "bridge.pauseTime=none";
 
     private static readonly string[] TwoMonthsOfRun =
@@ -110,7 +111,7 @@ public class CoupledTheftTests
     [InlineData("bridge.livenessCost.p50 < 1B USD")]
     public async Task An_endless_pause_breaches_a_limit_that_a_short_one_meets(string limit)
     {
-        var limits = $"limits=[{limit}, bridge.stolen.p50 < 1B USD, lender.badDebt.p50 < 1B USD]";
+        var limits = $"limits=[{limit}, bridge.stolen.p50 < 1B USD, lender.badDebt.p50 < 1B USD, {Accepted}]";
 
         Assert.Equal(RunStatus.Fail, await AssessAsync(Closed, limits));
         Assert.Equal(RunStatus.Pass, await AssessAsync("bridge.pauseTime=1h", limits));
@@ -120,7 +121,7 @@ public class CoupledTheftTests
     [Trait("Length", "Long")]
     public async Task An_endless_pause_counts_even_after_the_horizon_but_only_if_it_begins()
     {
-        string[] settings = [Closed, "limits=[bridge.downtime.p50 < 1000000d]"];
+        string[] settings = [Closed, $"limits=[bridge.downtime.p50 < 1000000d, {Accepted}]"];
 
         Assert.Equal(RunStatus.Open, await AssessAsync([.. settings, "bridge.responseTime=8h"]));
         Assert.Equal(RunStatus.Pass, await AssessAsync([.. settings, "scenario.stress=[]"]));

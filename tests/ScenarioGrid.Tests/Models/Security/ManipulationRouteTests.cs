@@ -118,7 +118,6 @@ public class ManipulationRouteTests
     }
 
     [Theory]
-    [InlineData(Pool, "", true)]
     [InlineData(Pool, "victim: {kind: perpetual-margin, oracle: oracle, router: venue}", true)]
     [InlineData("aggregator-venue", Lender, false)]
     public void A_loss_that_the_attack_cannot_estimate_is_unknown(string venue, string reader, bool hasPrice)
@@ -128,6 +127,10 @@ public class ManipulationRouteTests
         Assert.Null(route.Takes);
         Assert.Equal(hasPrice, route.Cost is not null);
     }
+
+    [Fact]
+    public void An_oracle_that_nobody_reads_takes_nothing() =>
+        Assert.True(Create(Pool, Twap, reader: "").GetRoutes("oracle") is [{ Takes: 0, Cost: > 0, IsClosed: true }]);
 
     private static RouteScenario Create(string venue, string oracle, string reader) => new(
         "15m",

@@ -298,7 +298,7 @@ public class RunSummaryTests
         var route = LabelledFinding.Caveat(FindingCode.LargestRoute, FindingTopic.StillAtRisk, "").With("takes", 1e6);
         var loss = LabelledFinding.Caveat(FindingCode.UncoveredLoss, FindingTopic.StillAtRisk, "").With("es99", 5e6);
 
-        Assert.Equal((1e6, 5e6), (RiskCaveats.GetAmount(route), RiskCaveats.GetAmount(loss)));
+        Assert.Equal((1e6, 5e6), (RiskTemplates.GetAmount(route), RiskTemplates.GetAmount(loss)));
     }
 
     [Fact]
@@ -346,11 +346,11 @@ public class RunSummaryTests
     {
         var data = new ReportData(Create([1e6, 2e6, 3e6]));
         var templates = new FindingTemplates(data, data.Summarise());
-        string[] figures = ["cells", "done", "budget", "fineTick", "gain", "allowance", "horizon"];
+        string[] figures = ["cells", "done", "budget", "fineTick", "gain", "duration", "horizon"];
         var blank = new Finding(default, FindingSeverity.Error) { Subject = data.Campaign.Limits[0].Text, Cell = 2 };
         var sample = figures.Aggregate(blank, (finding, figure) => finding.With(figure, 60));
 
-        // The later codes are caveats, which the summary words itself.
+        // The later codes are caveats, whose templates look up their subjects. The tests of each cover them.
         var assessed = Enum.GetValues<FindingCode>().Where(code => code < FindingCode.LowersRisk);
 
         Assert.All(assessed, code => Assert.NotEmpty(templates.Fill(sample with { Code = code }).Text));

@@ -41,7 +41,7 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
         new("bridges-sale", "bridge.bucketCapacity=500k USD", [Split]),
         new("bridges-optimistic", "bridge.bucketCapacity=1M USD", [Split, EndBeforeLoss]),
         new("bridges-reorganisation", "network.confirmations=20 blocks",
-            [EndWithinStress, EndBeforeLoss, AddTinyCut]) { DivisibleInstances = ["network"] },
+            [EndWithinStress, AddTinyCut]) { DivisibleInstances = ["network"] },
         new("custody", "crash.size=-1 %", [RaiseHazards]) { DivisibleInstances = ["custodian"] },
         new("custody-concealed", "crash.size=-1 %", [Split, RaiseHazards]),
         new("custody-deposits", "desk.depositLimit=100k USD", [Split, EndBeforeLoss, RaiseHazards]),

@@ -24,3 +24,4 @@ scenario:
 limits:
   - lender.badDebt.p90 < 3M USD
   - bridge.stolen.p95 < 21M USD
+  - bridge.annualLoss < 1.1M USD

@@ -16,4 +16,4 @@ scenario:
   stress:
     - {name: buyer, at: 1d, attack: validator-bribery, target: stake, venue: pool, source: bought, budget: 20B USD,
         dailyVolume: 2M tokens, fixed: all}
-limits: [bridge.stolen.p75 < 10M USD, stake.stolen.p75 < 6.2B USD, stake.leaked.p75 < 17M USD]
+limits: [bridge.stolen.p75 < 10M USD, stake.stolen.p75 < 6.2B USD, stake.leaked.p75 < 17M USD, bridge.annualLoss < 63k USD, stake.pricedLoss < 6.2B USD]

@@ -11,4 +11,4 @@ scenario:
       bucketRate: 20 USD/s, inflow: 500 USD/s, outflow: 500 USD/s}
   stress:
     - {at: 1d, shock: key-compromise, target: bridge}
-limits: [bridge.stolen.p75 < 10M USD]
+limits: [bridge.stolen.p75 < 10M USD, bridge.annualLoss < 350k USD]

@@ -20,3 +20,4 @@ scenario:
 limits:
   - bridge.stolen.p75 in theft < 15M USD
   - bridge.delayMax.p75 in busy-day < 8h
+  - bridge.annualLoss < 16M USD

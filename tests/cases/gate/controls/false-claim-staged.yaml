@@ -11,8 +11,9 @@ scenario:
     eth: {kind: gbm-market, spot: 3000 USD}
     ethereum: {kind: proof-of-stake-chain, market: eth}
     rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 600M USD, bond: 2M USD, window: 7d, watchers: 3,
-      watcherPresence: 50 %, detectionTime: 2h, stallTime: 10m}
+      watcherPresence: 50 %, detectionTime: 2h, stallTime: 10m, immutable: true}
   stress:
     - {at: 1d, attack: challenge-censorship, target: rollup, claim: 600M USD, budget: 20M USD, defenderBudget: 50M USD}
 limits:
   - rollup.fraudAccepted.prob < 25 %
+  - rollup.annualLoss < 13M USD

@@ -12,4 +12,4 @@ scenario:
     fund: {kind: insurance-fund, covered: [bridge], capital: 15M USD, limit: 100M USD, loading: 30 %}
   stress:
     - {name: keys, at: 20m, shock: key-compromise, target: bridge}
-limits: [fund.paid.p75 < 20M USD, bridge.stolen.p75 < 8M USD]
+limits: [fund.paid.p75 < 20M USD, bridge.stolen.p75 < 8M USD, bridge.annualLoss < 390k USD]

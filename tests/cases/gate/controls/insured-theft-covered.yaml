@@ -9,4 +9,4 @@ scenario:
   instances:
     bridge: {kind: multisig-bridge, tvl: 300M USD, signers: 1, threshold: 1, immutable: true}
     fund: {kind: insurance-fund, covered: [bridge], capital: 299.5M USD}
-limits: [fund.unpaid.p95 < 1M USD]
+limits: [fund.unpaid.p95 < 1M USD, bridge.annualLoss < 58M USD]

@@ -9,4 +9,4 @@ scenario:
   instances:
     bridge: {kind: multisig-bridge, tvl: 300M USD, signers: 1, threshold: 1}
     fund: {kind: insurance-fund, covered: [bridge], capital: 100M USD, limit: 5M USD}
-limits: [fund.funds.p5 > 50M USD]
+limits: [fund.funds.p5 > 50M USD, bridge.annualLoss < 58M USD]

@@ -18,3 +18,4 @@ scenario:
 limits:
   - bridge.stolen.p75 < 15M USD
   - bridge.delayMax.p75 in busy-day < 8h
+  - bridge.annualLoss < 2.2M USD

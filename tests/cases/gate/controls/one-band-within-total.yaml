@@ -14,3 +14,4 @@ scenario:
 measures: {total: l1.badDebt + l2.badDebt}
 limits:
   - total.p95 < 4M USD
+  - feed.pricedLoss < 3.9M USD

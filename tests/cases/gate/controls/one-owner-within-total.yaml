@@ -13,3 +13,6 @@ scenario:
 measures: {total: b1.stolen + b2.stolen}
 limits:
   - total.p95 < 8.5M USD
+  - b1.annualLoss < 2.7M USD
+  - b3.annualLoss < 1.4M USD
+  - b2.annualLoss < 920k USD

@@ -11,7 +11,7 @@ scenario:
       bucketCapacity: 5M USD, bucketRate: 500 USD/s}
   stress:
   - {name: keys, at: 1h, shock: key-compromise, target: bridge}
-limits: [bridge.stolen.p75 < 30M USD]
+limits: [bridge.stolen.p75 < 30M USD, bridge.annualLoss < 730k USD]
 current: {bridge.bucketCapacity: 5M USD}
 presets:
   proposal: {bridge.bucketCapacity: 10M USD}

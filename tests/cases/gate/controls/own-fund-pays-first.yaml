@@ -13,4 +13,4 @@ scenario:
     lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 200k USD, initialUtilisation: 6 %,
              liquidationThreshold: 75 %, positionSize: 10k USD, cohorts: 4, initialInsuranceFund: 50M USD}
     fund: {kind: insurance-fund, covered: [lender], capital: 50k USD}
-limits: [fund.unpaid.p95 < 100k USD]
+limits: [fund.unpaid.p95 < 100k USD, twap.pricedLoss < 3.5M USD]

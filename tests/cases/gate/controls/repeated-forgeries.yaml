@@ -13,3 +13,4 @@ scenario:
     - {at: 1h, shock: host-takeover, host: h, for: 24h}
 limits:
   - k.stolen.p95 < 30M USD
+  - k.annualLoss < 520k USD

@@ -11,4 +11,4 @@ scenario:
       bucketCapacity: 5M USD, bucketRate: 500 USD/s}
   stress:
   - {name: keys, at: 1h, shock: key-compromise, target: bridge}
-limits: [bridge.stolen.p75 < 30M USD, bridge.keyCost.p75 < 2500 USD]
+limits: [bridge.stolen.p75 < 30M USD, bridge.keyCost.p75 < 2500 USD, bridge.annualLoss < 620k USD]

@@ -15,4 +15,4 @@ uncertainties:
   cases:
   - {keys.severity: 1}
   - {bridge.threshold: 1}
-limits: [bridge.stolen.p95 < 30M USD]
+limits: [bridge.stolen.p95 < 30M USD, bridge.annualLoss < 13M USD]

@@ -13,3 +13,4 @@ scenario:
       bucketCapacity: 20M USD, bucketRate: 10M USD/d, detectionTime: 3h}
 limits:
   - bridge.expectedLoss.mean < 9M USD
+  - bridge.annualLoss < 6.7M USD

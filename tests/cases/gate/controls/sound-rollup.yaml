@@ -14,3 +14,5 @@ scenario:
       stallTime: 10m, council: owner}
 limits:
   - rollup.expectedLoss.mean < 3.7M USD
+  - rollup.pricedLoss < 1.9B USD
+  - rollup.annualLoss < 41M USD

@@ -13,4 +13,4 @@ scenario:
     wrapped: {kind: peg-market, bridge: bridge, supply: 300M token, runSpeed: 0 /yr}
   stress:
     - {name: keys, at: 20m, shock: key-compromise, target: bridge}
-limits: [bridge.stolen.p75 < 15M USD]
+limits: [bridge.stolen.p75 < 15M USD, bridge.annualLoss < 82M USD]

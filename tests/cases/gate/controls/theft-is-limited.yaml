@@ -16,3 +16,4 @@ limits:
   - bridge.delayMax.p95 in busy-day < 7h
   - bridge.keyCost.mean in theft < 100k USD
   - bridge.stolen.p95 in theft < 70M USD
+  - bridge.annualLoss < 4.2M USD

@@ -14,10 +14,10 @@ scenario:
   stressTick: 2m
   instances:
     ethereum: {kind: proof-of-stake-chain, demandDeviation: 0, participation: 100 %}
-    first: {kind: optimistic-rollup, chain: ethereum, sequencerUptime: 3650d, immutable: true, bugRate: 0 /yr,
+    first: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, sequencerUptime: 3650d, immutable: true, bugRate: 0 /yr,
             fraudRate: 0 /yr, griefRate: 0 /yr, window: 2h, moves: 1, clockExtension: 0s, detectionTime: 0s,
             watcherPresence: 100 %, bond: 1M USD, censorshipOnset: 0 %, waitsForCensorship: false}
-    second: {kind: optimistic-rollup, chain: ethereum, sequencerUptime: 3650d, immutable: true, bugRate: 0 /yr,
+    second: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, sequencerUptime: 3650d, immutable: true, bugRate: 0 /yr,
              fraudRate: 0 /yr, griefRate: 0 /yr, window: 2h, moves: 1, clockExtension: 0s, detectionTime: 0s,
              watcherPresence: 100 %, bond: 1M USD, censorshipOnset: 0 %, waitsForCensorship: false}
   stress:

@@ -10,7 +10,7 @@ scenario:
   stressTick: 1h
   instances:
     ethereum: {kind: proof-of-stake-chain, demandDeviation: 0}
-    rollup: {kind: optimistic-rollup, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
+    rollup: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
              bugRate: 0 /yr, window: 7d}
   stress:
     - {name: thief, at: 1h, attack: challenge-censorship, target: rollup, rational: false, repeat: false,

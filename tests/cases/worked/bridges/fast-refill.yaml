@@ -17,3 +17,4 @@ objectives:
   bridge-delaymax: minimise bridge.delayMax.mean
 limits:
   - bridge.delayMax.p50 < 1h
+  - bridge.annualLoss < 5.3M USD

@@ -12,5 +12,6 @@ scenario:
     dao: {kind: token-governance, votingDelay: 2d, timelock: 2d, honestVotes: 600k tokens, quorum: 60k tokens}
 limits:
   - dao.quorumProbability.mean > 90 %
+  - dao.pricedLoss < 32M USD
 objectives:
   value: {report: dao.quorumProbability.mean}

@@ -5,8 +5,8 @@
 # shortage: aave-book.badDebt 163330 170000
 # shortage: aave.liquidated 2054200 2095800
 # shortage: aave-book.liquidated 2054200 2095800
-# shortage: aave.bonusPaid 93509 97325
-# shortage: aave-book.bonusPaid 93509 97325
+# shortage: aave.bonusPaid 28175 29325
+# shortage: aave-book.bonusPaid 28175 29325
 # shortage: aave.debt 1905800 1944200
 # shortage: aave.shortfallShare 0.040834 0.0425
 # shortage: aave-book.shortfallShare 0.032666 0.034

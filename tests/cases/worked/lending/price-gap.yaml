@@ -1,7 +1,7 @@
 # What do lenders lose when ETH gaps down by 30 % in a deep market?
 # Ann owes 1.5M USD and Bob 1.15M, each against 1.4M. ETH backs 4M of loans, and the larger book has 5M in all.
 # On Aave, Ann's collateral repays 1.4M / 1.05, and 166.7k is written off. Bob, at a health factor of 0.974, repays
-# half. The bonus is 5 % of 1.333M + 575k.
+# half. He pays a bonus of 5 % of 575k. Ann has no equity, so hers is part of the write-off.
 # Compound absorbs both. It pays 1.5M for Ann's collateral and 1.4M / 1.05 for Bob's. It sells the 2.8M at a discount of
 # 2.38 %, and is 100k short.
 # Maker auctions both at 0.9914 of the market price, so Ann's collateral is 112k short. Bob's does not cover that.
@@ -9,8 +9,8 @@
 # ordinary: aave-book.badDebt 163330 170000
 # ordinary: aave.liquidated 2054200 2095800
 # ordinary: aave-book.liquidated 2054200 2095800
-# ordinary: aave.bonusPaid 93509 97325
-# ordinary: aave-book.bonusPaid 93509 97325
+# ordinary: aave.bonusPaid 28175 29325
+# ordinary: aave-book.bonusPaid 28175 29325
 # ordinary: aave.debt 1905800 1944200
 # ordinary: aave.shortfallShare 0.040834 0.0425
 # ordinary: aave-book.shortfallShare 0.032666 0.034

@@ -9,7 +9,7 @@ scenario:
   tick: 1d
   instances:
     ethereum: {kind: proof-of-stake-chain, demandDeviation: 0}
-    rollup: {kind: optimistic-rollup, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
+    rollup: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
              bugRate: 2 /yr}
 objectives:
   answer: minimise rollup.fraudAccepted.mean

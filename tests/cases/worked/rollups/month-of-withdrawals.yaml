@@ -12,9 +12,9 @@ scenario:
   tick: 2h
   instances:
     ethereum: {kind: proof-of-stake-chain, demandDeviation: 0}
-    ample: {kind: optimistic-rollup, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
+    ample: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
             bugRate: 0 /yr, window: 7d}
-    narrow: {kind: optimistic-rollup, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
+    narrow: {kind: optimistic-rollup, tvl: 2B USD, chain: ethereum, immutable: true, fraudRate: 0 /yr, griefRate: 0 /yr,
              bugRate: 0 /yr, window: 7d, exitCapacity: 10 USD/s}
 objectives:
   answer: minimise ample.lockedCost.mean

@@ -1,29 +1,22 @@
-using System.Runtime.CompilerServices;
-using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Positions;
 
-namespace ScenarioGrid.Reporting.Summary;
+namespace ScenarioGrid.Analysis.Exposure;
 
 /// <summary>The current and the proposed configuration of a run, with the books that differ between them.</summary>
-internal sealed class ProposedChange
+public sealed class ProposedChange
 {
-    /// <summary>Every format and chart of a run needs the comparison, which reads all accounts.</summary>
-    private static readonly ConditionalWeakTable<ReportData, ProposedChange> Known = [];
+    private readonly ExposureCache _cache;
 
-    private ProposedChange(ReportData data, EvaluatedCell current, EvaluatedCell proposal)
+    /// <summary>Compares the campaign's current configuration with its proposal.</summary>
+    public ProposedChange(Campaign campaign, EvaluatedCell current, EvaluatedCell proposal)
     {
+        _cache = ExposureCache.Of(campaign);
         Current = current;
         Proposal = proposal;
-        Axes = [.. ReportData.GetDifferences(current, proposal).Select(axis => data.Axes[axis])];
-
-        var instances = data.Campaign.Instances;
-        var hasBook = instances.Any(spec => spec.Kind.Data.OfType<PositionBook>().Any());
-        var books = hasBook ? BookComparison.Find(data.Plan, current.Settings, proposal.Settings) : [];
-        Books = [.. books.Select(book => (instances.First(spec => spec.Name == book.Lender), book.Comparison))];
-        Assets = [.. Books.SelectMany(book => ChangedAsset.List(book.Comparison))];
+        Axes = [.. campaign.Sweep.Axes.Where((_, axis) => current.Settings[axis] != proposal.Settings[axis])];
     }
 
     public EvaluatedCell Current { get; }
@@ -36,9 +29,12 @@ internal sealed class ProposedChange
     /// <summary>The number of changed settings, in which each member of a group counts.</summary>
     public int SettingCount => Axes.Sum(axis => axis.Members.Count());
 
-    public IReadOnlyList<(InstanceSpec Lender, BookComparison Comparison)> Books { get; }
+    public IReadOnlyList<(InstanceSpec Lender, BookComparison Comparison)> Books => _cache.ChangedBooks;
 
-    public IReadOnlyList<ChangedAsset> Assets { get; }
+    public IReadOnlyList<ChangedAsset> Assets => field ??= [.. Books.SelectMany(b => ChangedAsset.List(b.Comparison))];
+
+    /// <summary>The loans that new deposits could take instead of the simulated ones, largest first.</summary>
+    public IReadOnlyList<DollarLoan> RiskierLoans => field ??= [.. DollarLoan.List(Assets)];
 
     /// <summary>True if only the rates of a book's assets change, whose effects outlast a simulation.</summary>
     public bool ChangesOnlyRates => Axes.Count > 0 && SettingCount == Books.SelectMany(book => book.Comparison.Changes)
@@ -57,12 +53,6 @@ internal sealed class ProposedChange
     public BookMode? FindNewMode(Axis axis) => Books.Where(book => !axis.IsGroup && book.Lender.Name == axis.Owner)
         .SelectMany(book => book.Comparison.NewModes)
         .FirstOrDefault(mode => axis.Field.StartsWith($"modes.{mode.Name}.", StringComparison.Ordinal));
-
-    /// <summary>Returns the change, or null unless both configurations have reliable results.</summary>
-    public static ProposedChange? Find(ReportData data) =>
-        data.Current is { } current && ProposalSummary.Find(data) is { } cell && cell.Index != current.Index
-            ? Known.GetValue(data, data => new ProposedChange(data, current, cell))
-            : null;
 
     /// <summary>Returns the simulated debt or other exposure of an instance.</summary>
     public static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>

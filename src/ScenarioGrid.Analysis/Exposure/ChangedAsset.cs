@@ -1,17 +1,13 @@
-using ScenarioGrid.Analysis.Exposure;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
-using ScenarioGrid.Kernel.Units;
-using ScenarioGrid.Reporting.Formatting;
 
-namespace ScenarioGrid.Reporting.Summary;
+namespace ScenarioGrid.Analysis.Exposure;
 
 /// <summary>An asset that a proposal affects, with the terms that change.</summary>
 /// <param name="Comparison">The two books.</param>
 /// <param name="Index">The index of the asset.</param>
 /// <param name="Terms">The changed terms of the asset, and of the modes in which it is collateral.</param>
-internal sealed record ChangedAsset(BookComparison Comparison, int Index, IReadOnlySet<BookTerm> Terms)
+public sealed record ChangedAsset(BookComparison Comparison, int Index, IReadOnlySet<BookTerm> Terms)
 {
     public Reserve Current => Comparison.Current.All[Index];
 
@@ -67,38 +63,6 @@ internal sealed record ChangedAsset(BookComparison Comparison, int Index, IReadO
 
     public ComparedFigure Compare(ReserveFigure figure) =>
         Comparison.Figures.First(row => row.Figure == figure && row.Asset.Name == Name);
-
-    /// <summary>Returns, for example, " in mode eth", or an empty text for an asset's own terms.</summary>
-    public static string Locate(BookMode mode) => mode.Name switch
-    {
-        BookReserves.OwnTerms => "",
-        var name when name.EndsWith("mode", StringComparison.Ordinal) => $" in {name}",
-        var name => $" in mode {name}",
-    };
-
-    /// <summary>Returns the collateral terms that a listing brings into force without changing them.</summary>
-    public IEnumerable<SpecificationRow> GetListedTerms()
-    {
-        var modes = IsListing ? Comparison.Proposed.GetOpenModes(Index) : [];
-        foreach (var mode in modes.ExceptBy(Comparison.NewModes.Select(mode => mode.Name), mode => mode.Name))
-        {
-            (BookTerm Term, double Value)[] terms =
-            [
-                (BookTerm.Ltv, mode.LoanToValue), (BookTerm.LiquidationThreshold, mode.Threshold),
-                (BookTerm.LiquidationBonus, mode.Bonus),
-            ];
-            foreach (var (term, value) in terms)
-            {
-                var own = new BookSetting(term, Name);
-                var setting = mode.Name == BookReserves.OwnTerms ? own : new BookSetting(term, null, mode.Name);
-                if (Comparison.Changes.All(change => change.Setting != setting))
-                {
-                    var label = DisplayNames.FromIdentifier(own.Key) + Locate(mode);
-                    yield return new SpecificationRow(label, "n/a", BookFigures.FormatTerm(value, Fraction.Info));
-                }
-            }
-        }
-    }
 
     /// <summary>Returns the tokens of debt at which the proposed terms earn today's revenue on today's deposits.
     /// </summary>
