@@ -64,19 +64,40 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     {
         var venues = ListUsed(lender)
             .Where(used => used.Kind.Family is Family.Venues or Family.Balancers or Family.Routes);
-        return
-            from venue in venues
-            from token in FindSources(venue)
-            where token.Kind.Family == Family.Markets
-            from bridge in token.Slots.GetValueOrDefault("bridge", []).Select(FindInstance)
-            where !HasThief(namedCase, bridge)
-            select new UnusedTheft(namedCase, bridge.Name, token.Name, venue.Name);
+        var takesPledges = lender.Kind.FindPort("attackCollateral") is not null;
+        foreach (var venue in venues)
+        {
+            foreach (var token in FindSources(venue).Where(source => source.Kind.Family == Family.Markets))
+            {
+                var isDirect = FindMarket(venue) == token;
+                var bridges = token.Slots.GetValueOrDefault("bridge", []).Select(FindInstance);
+                if (bridges.FirstOrDefault() is { } bridge
+                    && !HasThief(namedCase, bridge, isDirect && takesPledges ? lender : null))
+                {
+                    yield return new(namedCase, bridge.Name, token.Name, isDirect ? venue.Name : FindVenue(token));
+                }
+            }
+        }
     }
 
-    private bool HasThief(int namedCase, InstanceSpec bridge) => _campaign.Instances.Any(attack =>
-        attack.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true) && ListUsed(attack).Contains(bridge)
-        && Cases[namedCase].Includes(attack.Name)
-        && plan.InCase(namedCase).GetSchedule(settings).Of(attack.Name).Severity > 0);
+    private InstanceSpec? FindMarket(InstanceSpec venue) =>
+        FindSources(venue).Find(source => source.Kind.Family == Family.Markets);
+
+    /// <summary>Returns a venue for a token that a lender accepts only in a wrapper, or else a placeholder.</summary>
+    private string FindVenue(InstanceSpec token) => _campaign.Instances
+        .FirstOrDefault(venue => venue.Kind.Family == Family.Venues && FindMarket(venue) == token)?.Name ?? "VENUE";
+
+    /// <summary>Returns true if an attack of a case uses a bridge's tokens, and reaches the lender if one is given.
+    /// </summary>
+    private bool HasThief(int namedCase, InstanceSpec bridge, InstanceSpec? lender)
+    {
+        var thieves = _campaign.Instances
+            .Where(attack => attack.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true))
+            .Where(attack => ListUsed(attack).Contains(bridge))
+            .Where(attack => lender is null || ListUsed(attack).Contains(lender));
+        return thieves.Any(attack => Cases[namedCase].Includes(attack.Name)
+            && plan.InCase(namedCase).GetSchedule(settings).Of(attack.Name).Severity > 0);
+    }
 
     /// <summary>Returns a case whose causes of a loss occur in no case in which the loss is limited, or null.</summary>
     private NamedCase? FindUnlimitedCase(MeasureSpec loss)

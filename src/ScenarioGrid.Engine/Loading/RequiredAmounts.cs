@@ -42,7 +42,7 @@ public static class RequiredAmounts
             : CampaignAdjustments.Rewrite(text, CampaignAdjustments.Record(stated, notes));
     }
 
-    /// <summary>Reports each amount that is needed and neither written nor varied.</summary>
+    /// <summary>Reports each amount that is needed, but is 0 and not varied.</summary>
     internal static void Check(Campaign campaign, BoundScenario system, DiagnosticBag problems)
     {
         foreach (var owner in campaign.Instances)
@@ -50,9 +50,9 @@ public static class RequiredAmounts
             foreach (var parameter in owner.Kind.Parameters)
             {
                 var key = $"{owner.Name}.{parameter.Name}";
-                if (parameter.Property.GetCustomAttribute<RequiredForAttribute>() is { Names: var names }
-                    && !owner.WrittenParameters.Contains(parameter.Name)
-                    && !campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Any(axis => axis.Sets(key))
+                bool IsMissing() => owner.Values[owner.Kind.IndexOf(parameter.Name)] == 0
+                    && !campaign.Sweep.Axes.Concat(campaign.StressCases.Axes).Any(axis => axis.Sets(key));
+                if (parameter.Property.GetCustomAttribute<RequiredForAttribute>() is { Names: var names } && IsMissing()
                     && ListUses(campaign, owner, names).FirstOrDefault() is { } use)
                 {
                     problems.Add(system.Locations[owner.Name], Code, $"{use} depends on {key}, which has no default; "
@@ -83,7 +83,9 @@ public static class RequiredAmounts
         var readers = campaign.Instances.Where(reader => reader.Kind.Ports.Any(port =>
             port.Route is { Slots: [var slot], IsOptional: false } route && names.Contains(route.Port)
             && reader.Slots.GetValueOrDefault(slot, []).Contains(owner.Name)));
-        var written = owner.WrittenParameters.Intersect(names).Select(parameter => $"{owner.Name}.{parameter}");
+        var written = owner.WrittenParameters.Intersect(names)
+            .Where(name => owner.Values[owner.Kind.IndexOf(name)] != 0)
+            .Select(parameter => $"{owner.Name}.{parameter}");
         return criteria.Select(use => $"{use.Owner}.{use.Name}").Concat(written)
             .Concat(shocks.Select(shock => $"the shock {Diagnostic.Quote(shock.Name)}"))
             .Concat(readers.Select(reader => Diagnostic.Quote(reader.Name)));

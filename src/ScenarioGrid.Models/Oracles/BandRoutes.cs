@@ -70,7 +70,8 @@ internal static class BandRoutes
         reader.Kind.Slots.SelectMany(slot => reader.GetTargets(slot.Name)).Where(IsOracle);
 
     private static Band FindWidest(IEnumerable<IWiredInstance> oracles, params string[] readers) =>
-        oracles.Select(oracle => FindBand(oracle, readers)).Append(Band.None).MaxBy(band => band.Width)!;
+        oracles.Select(oracle => FindBand(oracle, readers)).Append(Band.None)
+            .MaxBy(band => Math.Max(band.Width, band.Above))!;
 
     /// <summary>Returns how far an oracle can stay behind the market, and the feed that decides that.</summary>
     /// <param name="oracle">The oracle.</param>
@@ -97,10 +98,29 @@ internal static class BandRoutes
                 return upper with { Width = (upper.Width + bands[(bands.Count - 1) / 2].Width) / 2 };
             case CompositeOracle.Parameters:
                 return FindWidest(sources.Take(1), path);
+            case FixedPriceOracle.Parameters { Price.IsNone: false }
+                or ExchangeRateOracle.Parameters { ExchangeRate.IsNone: false }:
+                return AddPremium(oracle, FindWidest(ListOracles(oracle), path));
             default:
                 // An oracle of any other kind, including a plug-in's, is assumed to pass on the whole distance.
                 return FindWidest(ListOracles(oracle), path);
         }
+    }
+
+    /// <summary>Widens a band by the distance at which an oracle that ignores its market starts from it.</summary>
+    private static Band AddPremium(IWiredInstance oracle, Band underlying)
+    {
+        var marketShare = oracle.Start() switch
+        {
+            FixedPriceOracle started => started.MarketPrice[0][0] / started.OracleAnswer.Price[0][0],
+            ExchangeRateOracle started => started.MarketPrice[0][0] / started.OracleAnswer.Price[0][0],
+            _ => 1,
+        };
+        var feed = Math.Abs(1 - marketShare) > underlying.Width ? oracle.Name : underlying.Feed;
+        return new Band(feed, 1 - Math.Min(marketShare, 1) * (1 - underlying.Width))
+        {
+            Excess = Math.Max(marketShare, 1) * (1 + underlying.Above) - 1,
+        };
     }
 
     private static IEnumerable<Loan> ListLoans(IWiredInstance lender)
@@ -153,6 +173,11 @@ internal static class BandRoutes
     private sealed record Band(string? Feed, double Width)
     {
         public static Band None { get; } = new(Feed: null, Width: 0);
+
+        /// <summary>The share by which the market can be above the oracle, if that differs from the width.</summary>
+        public double? Excess { get; init; }
+
+        public double Above => Excess ?? Width;
     }
 
     /// <summary>A loan of all the dollars that can be borrowed, at the edges of both bands. Null is unknown.</summary>
@@ -160,8 +185,8 @@ internal static class BandRoutes
     {
         public double? Gain => Margin > 0 ? Amount * Margin : 0;
 
-        private double Margin => Ltv == 0 ? 0 : 1 + Debt.Width - (1 - Collateral.Width) / (Ltv ?? 1);
+        private double Margin => Ltv == 0 ? 0 : 1 + Debt.Above - (1 - Collateral.Width) / (Ltv ?? 1);
 
-        public Band Widest => Debt.Width > Collateral.Width ? Debt : Collateral;
+        public Band Widest => Debt.Above > Collateral.Width ? Debt with { Width = Debt.Above } : Collateral;
     }
 }

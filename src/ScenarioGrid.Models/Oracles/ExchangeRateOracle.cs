@@ -58,7 +58,7 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
     private double _growth;
     private double _capGrowth;
 
-    public sealed record Parameters : IConstrainedParameters
+    public sealed record Parameters : IConstrainedParameters, IAttackRoutes
     {
         /// <summary>Rate limit of the price, and the distance from the market at which it counts as false.</summary>
         public OracleAnswerParameters Answer { get; init; } = new();
@@ -95,6 +95,9 @@ public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Compon
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Message)> Check() => [];
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => BandRoutes.List(self);
 
         /// <inheritdoc/>
         public IEnumerable<(string Parameter, string Remedy)> GetInactive() => MaxRateGrowth.IsNone

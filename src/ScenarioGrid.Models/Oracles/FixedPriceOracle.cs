@@ -29,7 +29,7 @@ namespace ScenarioGrid.Models.Oracles;
 [MainMeasures("lag", "lagMax", "falseShare")]
 public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component
 {
-    public sealed record Parameters
+    public sealed record Parameters : IAttackRoutes
     {
         /// <summary>Price that the oracle returns. Use none for the initial price of the market.</summary>
         [Bounds(1e-9, 1e9, AllowsNone = true)] [RiskTerm(Looser.Neither)]
@@ -42,6 +42,9 @@ public sealed class FixedPriceOracle(FixedPriceOracle.Parameters p) : Component
         [NumericalSetting]
         [Bounds(0.0001, 10)]
         public Quantity<Number> FalseLimit { get; init; } = new OracleAnswerParameters().FalseLimit;
+
+        /// <inheritdoc/>
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => BandRoutes.List(self);
     }
 
     /// <summary>Published price and its status.</summary>

@@ -54,7 +54,7 @@ internal sealed class ManipulationRoutes
         EconomicRoutes.Names(reader.Victim, $"{FactorPricing.OraclesKey}.{asset.Factor}", reader.Oracle);
 
     /// <summary>Returns the largest loss if a collateral that the oracle prices fails, or else all exposure.</summary>
-    private static double? FindExposure(PushedReader reader)
+    public static double? FindExposure(PushedReader reader)
     {
         var victim = reader.Victim;
         var assets = FindBook(victim)?.Assets ?? [];

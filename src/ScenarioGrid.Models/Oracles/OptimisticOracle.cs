@@ -98,9 +98,10 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
         [Bounds(1, 31_536_000)] public Quantity<Second> StaleAge { get; init; } = new(86_400);
 
         /// <inheritdoc/>
-        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) => self.GetTargets("lenders").Count == 0
-            ? []
-            : InitialRoutes.List<OptimisticOracle>(self, started => started.ListRoutes(self));
+        public IEnumerable<AttackRoute> GetRoutes(IWiredInstance self) =>
+            self.GetTargets("lenders").Count + PushedReaders.ListThrough(self).Count == 0
+                ? []
+                : InitialRoutes.List<OptimisticOracle>(self, started => started.ListRoutes(self));
     }
 
     /// <summary>False assertions and the watchers who dispute them.</summary>
@@ -223,7 +224,9 @@ public sealed class OptimisticOracle(OptimisticOracle.Parameters p) : Component
 
     private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
     {
-        var prize = GetExtractableValue(0);
+        // No simulated attacker robs the other readers, but a real one could.
+        var others = PushedReaders.ListThrough(self).ExceptBy(self.GetTargets("lenders"), reader => reader.Victim);
+        var prize = GetExtractableValue(0) + _extractableShare * (others.Sum(ManipulationRoutes.FindExposure) ?? 0);
         return DisputeRoutes.List(self, p.Disputes, prize[0], Disputes.GetFraudRate(prize)[0]);
     }
 

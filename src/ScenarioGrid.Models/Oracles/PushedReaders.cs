@@ -42,7 +42,7 @@ internal static class PushedReaders
     }
 
     /// <summary>Returns the protocols that read an oracle, directly or through other oracles.</summary>
-    private static List<PushedReader> ListThrough(IWiredInstance source)
+    public static List<PushedReader> ListThrough(IWiredInstance source)
     {
         List<(IWiredInstance Oracle, double Share)> oracles = [(source, 1)];
         List<PushedReader> found = [];
@@ -78,17 +78,31 @@ internal static class PushedReaders
         var sources = follower.GetTargets("sources");
         if (composite.Rule != CompositeOracle.Rule.Median)
         {
-            return sources[0] == pushed ? 1 : 0;
+            // A feed that is slower than the composite allows leaves the price to the next source every day.
+            bool IsOftenStale(IWiredInstance source) =>
+                source.Parameters is PushFeed.Parameters feed && feed.Heartbeat > composite.FreezeAge;
+            return sources.TakeWhile(source => source != pushed).All(IsOftenStale) ? 1 : 0;
         }
 
         // The median of an even number of sources is the mean of the middle two.
-        var moved = sources.Count(source => MovesWith(source, pushed));
+        var moved = sources.Count(source => MovesWith(source, pushed) || IsCheaperElsewhere(source, pushed));
         return (2 * moved - sources.Count) switch
         {
             > 0 => 1,
             0 => 0.5,
             _ => 0,
         };
+    }
+
+    /// <summary>Returns true if an average of another venue is not known to be harder to push.</summary>
+    /// <remarks>The route then has the cost of the dearest push that it needs, which understates the whole.</remarks>
+    private static bool IsCheaperElsewhere(IWiredInstance source, IWiredInstance pushed)
+    {
+        static double? GetEffort(IWiredInstance oracle) =>
+            FindAveragingTime(oracle) * oracle.GetTargets("venue").Sum(venue => venue.FindValue("liquidity"));
+
+        return !source.GetTargets("venue").SequenceEqual(pushed.GetTargets("venue"))
+            && GetEffort(source) <= GetEffort(pushed);
     }
 
     private static double? FindAveragingTime(IWiredInstance oracle) => oracle.Parameters switch

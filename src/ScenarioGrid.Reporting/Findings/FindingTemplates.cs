@@ -104,7 +104,8 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             Open, "A loss is limited only in cases without its cause", Advice: $"Add a limit on {finding.Subject}."),
         FindingCode.TheftWithoutThief => new(
             Open, $"Nobody sells or pledges the stolen {Dollars(finding.GetFigure("stolen"))}, so no lender is tested",
-            "A thief can borrow against the tokens before their price falls.",
+            "A thief can borrow against the tokens before their price falls. If the campaign has such an attack "
+            + "already, list it in this case, and let its \"lenders\" include every limited lender.",
             $"Add this under \"stress\": - {finding.Subject}"),
         FindingCode.ReplayTooShort => new(
             Open, "Less than a day of the record is replayed", Advice: "Run again with a horizon of weeks."),

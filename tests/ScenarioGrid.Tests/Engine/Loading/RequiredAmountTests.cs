@@ -38,6 +38,15 @@ public class RequiredAmountTests
     }
 
     [Fact]
+    public void An_amount_of_zero_backs_no_token()
+    {
+        var text = Write("token: {kind: peg-market, bridge: l2}", "", Delay)
+            .Replace("chain: l1,", "chain: l1, tvl: 0 USD,");
+
+        Assert.Null(CampaignFile.Read(text, BuiltInComponents.Catalog, new DiagnosticBag()));
+    }
+
+    [Fact]
     public void A_halt_needs_no_funds() =>
         Assert.NotNull(TestCampaigns.Parse(Write("", "{at: 1h, shock: chain-halt, chain: l2, for: 1h}", Delay)));
 
