@@ -65,7 +65,9 @@ public abstract class RunRecord(RunManifest manifest, ComponentCatalog catalog)
     /// <summary>Returns the result of <see cref="GetColumnsAsync"/>, or null instead of throwing.</summary>
     public async Task<RunColumns?> FindColumnsAsync() => _columns ??=
         await ReadAsync(RunLayout.Columns, RecordJson.Default.RunColumns)
-        ?? (await TryBindAsync() is { } own ? RunColumns.From(own) : null)
+        ?? (await TryBindAsync() is { } own && ResultLayout.ComputeHash(own) == manifest.Layout
+            ? RunColumns.From(own)
+            : null)
         ?? ReleasedColumns.Name(await TryOutlineAsync(), manifest.Layout)
         ?? await NameByHeadingsAsync();
 

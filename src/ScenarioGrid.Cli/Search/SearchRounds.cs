@@ -261,6 +261,13 @@ internal sealed class SearchRounds(SearchGrid grid, string root, int blockPaths,
 
         var status = await _client.GetStatusAsync(id);
         PinEngine(status.Engine);
+        if (status.Layout != ResultLayout.ComputeHash(round))
+        {
+            // A search reads the results of its rounds by position.
+            throw new RunFolderException($"LAYOUT_CHANGED: {grid.Cluster.Address} computes other measures than this "
+                + $"version expects. Search with its version, {status.Engine}");
+        }
+
         if (_folders.TryGetValue(id, out var earlier) && earlier.Manifest.Engine != status.Engine)
         {
             DeleteFolder(id);
