@@ -97,6 +97,28 @@ class Run:
         return pd.DataFrame(self._whole["findings"], columns=columns)
 
     @property
+    def region(self) -> pd.DataFrame:
+        """One row per swept setting: its range in the largest region within the limits, and its influence.
+
+        In a sweep of circumstances, it is the region that breaches them. ``report["grid"]`` has the counts.
+        The table is empty unless the sweep has limits and several settings.
+        """
+        grid = self._whole.get("grid") or {"settings": [], "region": None}
+        ranges = {bounds["parameter"]: bounds for bounds in (grid["region"] or {"ranges": []})["ranges"]}
+        rows = [
+            {"name": parameter["name"], **effect, **ranges.get(index, {})}
+            for index, (parameter, effect) in enumerate(zip(self.report["parameters"], grid["settings"]))
+        ]
+        columns = ["name", "from", "to", "choices", "matters", "share", "totalShare", "goalShare"]
+        return pd.DataFrame(rows, columns=columns).set_index("name")
+
+    @property
+    def losses(self) -> pd.DataFrame:
+        """One row per loss of an instance and named case, in today's and the reported configuration."""
+        rows = self._whole.get("lossesByCase") or self.report["losses"]
+        return pd.DataFrame(rows, columns=["cell", "instance", "type", "case", "mean", "es99", "share"])
+
+    @property
     def configurations(self) -> pd.DataFrame:
         """One row per configuration: its settings, objectives and worst figure of each limit, verdict and reason.
 

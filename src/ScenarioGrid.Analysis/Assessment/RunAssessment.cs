@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Sensitivity;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
@@ -32,6 +33,9 @@ public sealed record RunAssessment(
 
     /// <summary>The check of the time step. It is null for a run that is unfinished or has nothing to judge.</summary>
     public TimeStepCheck? TimeStep { get; init; }
+
+    /// <summary>What the sweep says about its whole grid, or null unless it has limits and several settings.</summary>
+    public GridSummary? Grid { get; init; }
 
     /// <summary>The <see cref="PathForecast"/> for a status that is open for lack of paths, or null.</summary>
     public int? PathsNeeded { get; init; }

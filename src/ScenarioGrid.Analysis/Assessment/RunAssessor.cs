@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Sensitivity;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
@@ -53,8 +54,9 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
     /// </param>
     /// <param name="disputedCells">The number of cells on which silos disagree.</param>
     /// <param name="omitted">The counts of the cells that the state lacks, or null if it has all of them.</param>
+    /// <param name="swept">The verdicts of all cells, likewise.</param>
     internal static RunAssessment Assess(
-        DecisionState state, bool isFinished, long disputedCells, RunAssessor? omitted = null)
+        DecisionState state, bool isFinished, long disputedCells, RunAssessor? omitted = null, GridTable? swept = null)
     {
         var context = new AssessmentContext(state);
         var assessor = Create(context.Campaign, context.Grid);
@@ -66,7 +68,11 @@ public sealed class RunAssessor(long cellCount, long? currentCell, Func<CellResu
         }
 
         var assessment = assessor.Assess(context, isFinished, disputedCells);
-        return assessment with { Findings = [.. assessment.Findings, .. Caveats.List(context, assessment)] };
+        return assessment with
+        {
+            Findings = [.. assessment.Findings, .. Caveats.List(context, assessment)],
+            Grid = GridExplanation.Summarise(state, swept, assessment),
+        };
     }
 
     /// <summary>Assesses the only cell of a state by itself, whatever its role in the campaign.</summary>

@@ -35,7 +35,9 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        var decided = Apply(CreateSteps(new MorePathsStep(), readSwept), swept, runner, stop);
+        var alternatives = new Alternatives();
+        var steps = CreateSteps(new MorePathsStep(alternatives.FindUndecided), alternatives, readSwept);
+        var decided = Apply(steps, swept, runner, stop);
         return TestOtherLimits(decided, runner, stop) ?? CheckTimeStep(decided, runner);
     }
 
@@ -60,8 +62,8 @@ public static class DecisionProcess
         [new StoppedCellsStep(), new LosingAttackStep(), sampling ?? new MorePathsStep(), new TacticStep()];
 
     /// <summary>Creates the steps that fill the table of check results, apart from the time step.</summary>
-    internal static IDecisionStep[] CreateCheckSteps() =>
-        [PassCheckStep.HiddenLosses, new AssumptionStep(), PassCheckStep.Confirmation];
+    internal static IDecisionStep[] CreateCheckSteps(Alternatives? alternatives = null) =>
+        [PassCheckStep.HiddenLosses, new AssumptionStep(alternatives ?? new()), PassCheckStep.Confirmation];
 
     /// <summary>Applies steps until none has anything to add.</summary>
     internal static DecisionState Apply(
@@ -127,14 +129,15 @@ public static class DecisionProcess
     /// Creates the steps in order of priority. A step runs only when no earlier step has anything to add, so steps that
     /// can change the recommendation come before those that describe it.
     /// </summary>
-    private static IDecisionStep[] CreateSteps(MorePathsStep sampling, Func<long, CellResult>? readSwept) =>
+    private static IDecisionStep[] CreateSteps(
+        MorePathsStep sampling, Alternatives alternatives, Func<long, CellResult>? readSwept) =>
     [
         .. CreateVerdictSteps(sampling),
         new TailEstimateStep(),
         new RecallStep(readSwept, isFinal: false),
         new MissingCellsStep(),
         new ChangeEffectStep(),
-        .. CreateCheckSteps(),
+        .. CreateCheckSteps(alternatives),
         new EqualPathsStep(sampling),
         new RecallStep(readSwept, isFinal: true),
         new NeighbourPathsStep(),

@@ -1,9 +1,9 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Analysis.Sensitivity;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
@@ -14,7 +14,8 @@ namespace ScenarioGrid.Analysis.Deciding;
 /// <remarks>
 /// The decision is made among a shortlist, which every report then shows. It has every cell if they fit into
 /// <see cref="MaxShortlistBytes"/>. Otherwise it has the current configuration, the presets and the most promising
-/// cells, and the others are only counted. Its size depends on the campaign alone, so every process makes the same
+/// cells, and a <see cref="GridTable"/> has the verdicts of the others.
+/// Its size depends on the campaign alone, so every process makes the same
 /// decision. Several threads may read a decision once its last result has been added.
 /// </remarks>
 public sealed class SweepDecision
@@ -26,9 +27,6 @@ public sealed class SweepDecision
     private const int DerivedBytes = 4096;
 
     private const int MinShortlistCells = 32;
-
-    /// <summary>The largest Saltelli design whose objectives are all kept, for about 300 bytes a cell.</summary>
-    private const int MaxSaltelliCells = 1 << 16;
 
     private readonly Campaign _campaign;
     private readonly CellGrid _grid;
@@ -42,8 +40,8 @@ public sealed class SweepDecision
     /// <summary>The counts of all cells. It stays empty if all are kept.</summary>
     private readonly RunAssessor _counts;
 
-    /// <summary>The objectives of a design whose only purpose is Sobol indices, which need every cell.</summary>
-    private readonly List<EvaluatedCell>? _saltelliCells;
+    /// <summary>The verdicts and objectives of all cells, or null if all are kept.</summary>
+    private readonly GridTable? _table;
 
     /// <summary>Creates the decision of a campaign without any results.</summary>
     public SweepDecision(Campaign campaign)
@@ -59,9 +57,9 @@ public sealed class SweepDecision
         _counts = RunAssessor.Create(campaign, _grid);
         _promising = _grid.Count <= capacity ? null : new Shortlist(campaign, _grid, capacity);
         Omitted = _promising is null ? null : new OutcomeIndex(campaign, _grid.Count);
-        _saltelliCells = _grid is { Design: Design.Saltelli, Count: <= MaxSaltelliCells } ? [] : null;
+        _table = _promising is null ? null : new GridTable(campaign, _grid);
         ShortlistBytes = Math.Min(capacity, _grid.Count) * GetCellBytes(campaign)
-            + (_promising is null ? 0 : sizeof(int) * _grid.Count);
+            + (_promising is null ? 0 : sizeof(int) * _grid.Count + GridTable.GetBytes(campaign, _grid));
     }
 
     /// <summary>The size in bytes of the shortlist once every cell has been added.</summary>
@@ -125,10 +123,7 @@ public sealed class SweepDecision
         var cell = Frontier.EvaluateCell(_campaign, _grid, result);
         Omitted!.Add(cell, result, _counts.Add(cell));
         _promising.Add(result, cell);
-        if (cell.IsSwept)
-        {
-            _saltelliCells?.Add(new EvaluatedCell(cell.Index, cell.Settings, cell.Objectives, Limits: []));
-        }
+        _table!.Add(cell);
     }
 
     /// <summary>Runs the <see cref="DecisionProcess"/> on a sweep that keeps all its cells.</summary>
@@ -172,12 +167,11 @@ public sealed class SweepDecision
     {
         var state = GetState(evidence);
         var omitted = KeepsAllCells ? null : _counts.Without(state.SweepResults.Concat(state.Evidence.Recalled));
-        return RunAssessor.Assess(state, isFinished && !evidence.IsPending, disputedCells, omitted);
+        return RunAssessor.Assess(state, isFinished && !evidence.IsPending, disputedCells, omitted, _table);
     }
 
     /// <summary>Returns the recommendation with the Pareto frontier and the sensitivities.</summary>
-    /// <remarks>Both would be misleading for a part of the cells that was chosen by its results, and are omitted.
-    /// </remarks>
+    /// <remarks>A shortlist has no frontier, because it was chosen by its results.</remarks>
     public Frontier ComputeFrontier(DecisionState state)
     {
         if (KeepsAllCells || state.Results.Count - state.Evidence.ExtraCells.Count == _counts.Done)
@@ -185,9 +179,7 @@ public sealed class SweepDecision
             return Frontier.Compute(state.Campaign, state.Grid, state.Results, state.Evidence);
         }
 
-        return _saltelliCells is null
-            ? state.Frontier
-            : state.Frontier.AddEffects([.. _saltelliCells.OrderBy(cell => cell.Index)], _grid);
+        return state.Frontier with { Effects = _table!.With(state.Frontier.Cells).AnalyseAll() };
     }
 
     private static int CountPlaces(long cellBytes) => (int)Math.Max(MinShortlistCells, MaxShortlistBytes / cellBytes);

@@ -75,17 +75,19 @@ public sealed record DecisionEvidence : ICellEvidence
     {
         var recorded = Checks.ToLookup(check => check.Cell);
         var searches = Checks.GroupBy(check => check.Step).Select(step => new CandidateSearch(step)).ToList();
-        CaseCheck[] FindRows(EvaluatedCell cell)
+        EvaluatedCell ApplyRows(EvaluatedCell cell)
         {
             // A cell that has since lost its pass keeps only the check that also applies to a failure.
             var own = recorded[cell.Index].Where(check => cell.MeetsLimits || check.Step == PassCheck.TimeStep);
             var isCandidate = cell.MeetsLimits && cell.Index != campaign.Current;
             var presumed = searches.Where(s => isCandidate && s.Presumes(cell.Index)).Select(s => s.Presumption);
-            return [.. own.SelectMany(check => check.Results), .. presumed.OfType<CaseCheck>()];
+            CaseCheck[] rows = [.. own.SelectMany(check => check.Results), .. presumed.OfType<CaseCheck>()];
+            var isSkipped = presumed.Any() && !own.Any(check => check.Results.Any(Gate.WithholdsPass));
+            return ApplyChecks(isSkipped ? cell with { IsSkipped = true } : cell, rows);
         }
 
         return AttackConstraints.Apply(campaign, cells, AttackCases)
-            .Select(cell => ApplyChecks(cell, FindRows(cell)))
+            .Select(ApplyRows)
             .Select(cell => ApplyInheritance(campaign, cell));
     }
 

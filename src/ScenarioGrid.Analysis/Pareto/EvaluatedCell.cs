@@ -30,6 +30,9 @@ public sealed record EvaluatedCell(
     /// <summary>The rows in which a check has found something against the cell.</summary>
     internal IReadOnlyList<CaseCheck> Objections { get; init; } = [];
 
+    /// <summary>True if a check is only presumed to reject the cell, because it has rejected several others.</summary>
+    internal bool IsSkipped { get; init; }
+
     /// <summary>True if a loss breaches its limit at its peak. No assumed input is then to blame.</summary>
     internal bool BreachesAtPeak => Checks.Any(check => check.Reason?.Code == FindingCode.PeakExceedsLimit);
 

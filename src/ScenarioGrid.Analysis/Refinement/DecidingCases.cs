@@ -11,11 +11,13 @@ internal static class DecidingCases
     /// <summary>Returns groups of cases in order of priority. Some of them may already be decided.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="frontier">The evaluated cells and the present recommendation.</param>
+    /// <param name="alternatives">The cells that could replace a recommendation that does not pass.</param>
     /// <returns>
     /// First the cases of the current configuration and those that the recommended one must pass. Then come those of
-    /// each step of a cap ladder, from the lowest, and finally the others.
+    /// each step of a cap ladder, from the lowest, then the alternatives, and finally the others.
     /// </returns>
-    public static List<CaseAddress[]> Find(Campaign campaign, Frontier frontier)
+    public static List<CaseAddress[]> Find(
+        Campaign campaign, Frontier frontier, IEnumerable<EvaluatedCell> alternatives)
     {
         if (frontier.Recommendation is not { } recommendation)
         {
@@ -31,6 +33,8 @@ internal static class DecidingCases
             address => address.Cell == recommendation.Current?.Index || address.Cell == recommendation.Cell.Index);
         var steps = campaign.SweptCap is { } axis ? new CapLadder(frontier.Cells, axis).Steps : [];
         var ladder = steps.Select(step => GetRequired(campaign, step).Except(byPriority[true]).ToArray()).ToList();
+        var further = alternatives.SelectMany(cell => GetRequired(campaign, cell)).Except(byPriority[true]);
+        ladder.Add([.. further.Except(ladder.SelectMany(step => step))]);
         return [[.. byPriority[true]], .. ladder, [.. byPriority[false].Except(ladder.SelectMany(step => step))]];
     }
 

@@ -18,7 +18,9 @@ namespace ScenarioGrid.Analysis.Refinement;
 /// the same verdict. Stages at which a limit cannot pass are skipped.
 /// </para>
 /// </remarks>
-internal sealed class MorePathsStep : IDecisionStep
+/// <param name="findAlternatives">Returns further cells whose verdict could alter the status, or is null.</param>
+internal sealed class MorePathsStep(Func<DecisionState, IEnumerable<EvaluatedCell>>? findAlternatives = null)
+    : IDecisionStep
 {
     /// <summary>The number of paths of a case that no stage can decide.</summary>
     private const int Hopeless = int.MaxValue;
@@ -41,7 +43,7 @@ internal sealed class MorePathsStep : IDecisionStep
         var results = state.Results.ToDictionary(result => result.Cell);
         var used = state.Evidence.ExtraPaths?.Used ?? 0;
         var undecided = 0;
-        foreach (var cases in DecidingCases.Find(state.Campaign, state.Frontier))
+        foreach (var cases in DecidingCases.Find(state.Campaign, state.Frontier, findAlternatives?.Invoke(state) ?? []))
         {
             var open = cases.Select(address => Plan(state, address, results[address.Cell])).OfType<Retest>().ToList();
             var batch = TakeAffordable(open, _budget.Total - used);

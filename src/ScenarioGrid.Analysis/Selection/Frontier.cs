@@ -65,7 +65,7 @@ public sealed record Frontier(
         }
 
         int[] directed = [.. Enumerable.Range(0, objectives.Count).Where(o => !objectives[o].IsReportOnly)];
-        frontier = frontier.AddEffects([.. cells.Where(c => c.IsSwept)], grid);
+        frontier = frontier with { Effects = new GridTable(campaign, grid).With(cells).AnalyseAll() };
         static bool Competes(EvaluatedCell cell) => !cell.IsStopped && cell.Verdict != Verdict.Fail;
         var complete = frontier with { Cells = [.. cells.Where(Competes)] };
         if (directed.Length == 0 || complete.Cells.Count == 0)
@@ -84,10 +84,6 @@ public sealed record Frontier(
 
         return frontier with { IsOnFrontier = isOnFrontier, MembershipProbability = probabilities };
     }
-
-    /// <summary>Adds the sensitivities, from the objectives of all swept cells.</summary>
-    internal Frontier AddEffects(List<EvaluatedCell> swept, CellGrid grid) =>
-        this with { Effects = [.. Objectives.Select((_, objective) => ComputeSensitivity(swept, grid, objective))] };
 
     /// <summary>Finds the Pareto frontier over the objectives with the given indices.</summary>
     private Frontier AddMembership(int[] directed, ulong seed)
@@ -242,38 +238,5 @@ public sealed record Frontier(
         }
 
         return null;
-    }
-
-    /// <summary>
-    /// Computes the sensitivity of an objective over the swept cells. Extra cells such as presets are excluded, because
-    /// they would overweight some levels.
-    /// </summary>
-    private static SensitivityAnalysis? ComputeSensitivity(List<EvaluatedCell> cells, CellGrid grid, int objective)
-    {
-        var swept = grid.SweptAxes;
-        double[] values = [.. cells.Select(c => c.Objectives[objective].Value)];
-        if (values.Length == 0 || !values.All(double.IsFinite) || grid.SweptCount < grid.DesignCount)
-        {
-            return null;
-        }
-
-        var effect = SensitivityAnalysis.Compute(
-            [.. cells.Select(c => c.Settings[..swept.Count])], values, [.. swept.Select(a => a.Name)]);
-        if (grid.Design != Design.Saltelli)
-        {
-            return effect;
-        }
-
-        var byCell = Enumerable.Repeat(double.NaN, (int)grid.SweptCount).ToArray();
-        cells.ForEach(c => byCell[c.Index] = c.Objectives[objective].Value);
-        var indices = SobolIndices.Compute(byCell, swept.Count);
-        if (indices.Count == 0)
-        {
-            return effect;
-        }
-
-        var axes = effect.Axes.Zip(indices, (axis, sobol) =>
-            axis with { Share = sobol.First.Value, TotalShare = sobol.Total.Value, Indices = sobol });
-        return effect with { Axes = [.. axes] };
     }
 }

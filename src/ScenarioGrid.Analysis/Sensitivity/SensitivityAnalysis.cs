@@ -72,187 +72,99 @@ public sealed record SensitivityAnalysis(
                 "every cell needs one setting per parameter and a finite value", nameof(values));
         }
 
-        var mean = values.Aggregate(0.0, (sum, v) => sum + v) / values.Count;
-        var variance = values.Aggregate(0.0, (sum, v) => sum + (v - mean) * (v - mean)) / values.Count;
-        var design = new Design(settings, values, mean, variance);
+        return Compute(new SettingLevels(settings.Count, parameters.Count, settings), [.. values], parameters);
+    }
+
+    /// <summary>Decomposes the variance of finite values, one for each cell.</summary>
+    internal static SensitivityAnalysis Compute(SettingLevels levels, double[] values, IEnumerable<string> parameters)
+    {
+        var mean = values.Aggregate(0.0, (sum, v) => sum + v) / values.Length;
+        var variance = values.Aggregate(0.0, (sum, v) => sum + (v - mean) * (v - mean)) / values.Length;
+        var design = new Design(levels, Array.ConvertAll(values, value => value - mean), mean, variance);
         var axes = parameters.Select((name, axis) =>
             design.IsGrid ? design.Exact(name, axis) : design.Binned(name, axis));
         return new SensitivityAnalysis(
-            design.IsGrid, mean, variance, [.. axes], design.IsGrid ? design.Interactions(parameters) : []);
+            design.IsGrid, mean, variance, [.. axes], design.IsGrid ? design.Interactions([.. parameters]) : []);
     }
 
-    private sealed class Design
+    private sealed class Design(SettingLevels levels, double[] deviations, double mean, double variance)
     {
-        private readonly IReadOnlyList<double[]> _settings;
-        private readonly double[] _deviations;
-        private readonly double _mean;
-        private readonly double _variance;
-        private readonly double[][] _levels;
-        private readonly int[][] _levelOf;
-        private readonly bool _isNearlyGrid;
+        private readonly int[] _axes = [.. Enumerable.Range(0, levels.Values.Length)];
+        private bool? _isGrid;
 
-        public Design(IReadOnlyList<double[]> settings, IReadOnlyList<double> values, double mean, double variance)
-        {
-            _settings = settings;
-            _mean = mean;
-            _variance = variance;
-            _deviations = [.. values.Select(v => v - mean)];
-            var axes = settings[0].Length;
-            _levels =
-                [.. Enumerable.Range(0, axes).Select(a => settings.Select(s => s[a]).Distinct().Order().ToArray())];
-            _levelOf = [.. settings.Select(s => s.Select((v, a) => Array.BinarySearch(_levels[a], v)).ToArray())];
-            var gridSize = _levels.Aggregate(1.0, (p, l) => p * l.Length);
-            _isNearlyGrid = gridSize <= 2.0 * settings.Count;
-            IsGrid = gridSize == settings.Count
-                && Groups(Enumerable.Range(0, axes).ToArray()).Count == settings.Count;
-        }
-
-        public bool IsGrid { get; }
+        public bool IsGrid => _isGrid ??=
+            levels.CountGroups(_axes) == levels.Count && !levels.Total(deviations, _axes).Counts.Contains(0);
 
         public AxisEffect Exact(string name, int axis)
         {
-            var means = Means([axis]);
-            var others = Enumerable.Range(0, _levels.Length).Where(a => a != axis).ToArray();
-            return new AxisEffect(name, Share(GetVarianceOfMeans(means)),
-                Math.Max(0, Share(_variance - GetVarianceOfMeans(Means(others)))),
-                [.. _levels[axis].Select((setting, level) => (setting, _mean + means[level]))]);
+            var means = Means(axis);
+            var others = Array.FindAll(_axes, other => other != axis);
+            return new AxisEffect(name, Share(GetMeanSquare(means)),
+                Math.Max(0, Share(variance - GetMeanSquare(Means(others)))),
+                [.. levels.Values[axis].Select((setting, level) => (setting, mean + means[level]))]);
         }
 
-        public Interaction[] Interactions(IReadOnlyList<string> parameters) =>
+        public Interaction[] Interactions(string[] parameters) =>
         [
-            .. from i in Enumerable.Range(0, _levels.Length)
-               from j in Enumerable.Range(i + 1, _levels.Length - i - 1)
+            .. from i in _axes
+               from j in _axes[(i + 1)..]
                select new Interaction(parameters[i], parameters[j], Share(GetInteractionVariance(i, j))),
         ];
 
+        /// <summary>Uses bins of equal count, or one for each level if there are few.</summary>
         public AxisEffect Binned(string name, int axis)
         {
-            var n = _deviations.Length;
-            var order = Enumerable.Range(0, n).OrderBy(c => _settings[c][axis]).ThenBy(c => c).ToArray();
-            var bins = Bins(order, axis);
-            var levels = new List<(double, double)>();
+            var n = levels.Count;
+            var maxBins = Math.Clamp((int)Math.Sqrt(n / 2.0), 1, MaxBins);
+            var values = levels.Values[axis];
+            var hasFewLevels = levels.CountGroups(_axes) <= 2.0 * n || values.Length <= maxBins;
+            var target = hasFewLevels ? 1 : (n + maxBins - 1) / maxBins;
+            var (counts, sums) = levels.Total(deviations, axis);
+            var bins = new List<(double, double)>();
             var betweenBins = 0.0;
-            foreach (var (begin, end) in bins)
+            for (var level = 0; level < values.Length;)
             {
+                var count = 0;
                 var setting = 0.0;
                 var sum = 0.0;
-                for (var i = begin; i < end; i++)
+                for (; level < values.Length && count < target; level++)
                 {
-                    setting += _settings[order[i]][axis];
-                    sum += _deviations[order[i]];
+                    count += counts[level];
+                    setting += counts[level] * values[level];
+                    sum += sums[level];
                 }
 
-                var count = end - begin;
                 betweenBins += sum * sum / count;
-                levels.Add((setting / count, _mean + sum / count));
+                bins.Add((setting / count, mean + sum / count));
             }
 
             // Within-bin variance inflates the between-bin sum of squares by (bins - 1) times the within-bin mean
             // square.
-            var total = _variance * n;
+            var total = variance * n;
             var withinBins = n > bins.Count ? (total - betweenBins) / (n - bins.Count) : 0;
             var share = total > 0 ? Math.Clamp((betweenBins - (bins.Count - 1) * withinBins) / total, 0, 1) : 0;
-            return new AxisEffect(name, share, double.NaN, levels);
+            return new AxisEffect(name, share, double.NaN, bins);
         }
 
-        /// <summary>
-        /// Divides the sorted cells into bins of equal count, or one bin per level if there are few levels. Equal
-        /// values share a bin.
-        /// </summary>
-        private List<(int Begin, int End)> Bins(int[] order, int axis)
-        {
-            var n = order.Length;
-            var maxBins = Math.Clamp((int)Math.Sqrt(n / 2.0), 1, MaxBins);
-            var bins = new List<(int, int)>();
-            var target = _isNearlyGrid || _levels[axis].Length <= maxBins ? 1 : (n + maxBins - 1) / maxBins;
-            for (var begin = 0; begin < n;)
-            {
-                var end = Math.Min(n, begin + target);
-                while (end < n && _settings[order[end]][axis] == _settings[order[end - 1]][axis])
-                {
-                    end++;
-                }
-
-                bins.Add((begin, end));
-                begin = end;
-            }
-
-            return bins;
-        }
+        /// <summary>Returns the variance of group means. On a full grid, all groups have the same size.</summary>
+        private static double GetMeanSquare(double[] means) =>
+            means.Aggregate(0.0, (sum, m) => sum + m * m) / means.Length;
 
         private double GetInteractionVariance(int i, int j)
         {
-            var rows = Means([i]);
-            var columns = Means([j]);
-            var cells = Means([i, j]);
-            var sum = 0.0;
-            for (var a = 0; a < rows.Count; a++)
-            {
-                for (var b = 0; b < columns.Count; b++)
-                {
-                    var joint = cells[a + b * rows.Count] - rows[a] - columns[b];
-                    sum += joint * joint;
-                }
-            }
-
-            return sum / (rows.Count * columns.Count);
+            var rows = Means(i);
+            var columns = Means(j);
+            var joint = Means(i, j).Select((both, at) => both - rows[at % rows.Length] - columns[at / rows.Length]);
+            return GetMeanSquare([.. joint]);
         }
 
-        private double Share(double part) => _variance > 0 ? part / _variance : 0;
+        private double Share(double part) => variance > 0 ? part / variance : 0;
 
-        /// <summary>Returns the variance of the group means. On a full grid, all groups have the same size.</summary>
-        private static double GetVarianceOfMeans(SortedDictionary<long, double> means)
+        /// <summary>Returns the mean deviation for each combination of levels of the given axes.</summary>
+        private double[] Means(params int[] axes)
         {
-            var sum = 0.0;
-            foreach (var mean in means.Values)
-            {
-                sum += mean * mean;
-            }
-
-            return sum / means.Count;
-        }
-
-        /// <summary>
-        /// Returns the mean deviation for each combination of levels of the given axes. The first axis varies fastest.
-        /// </summary>
-        private SortedDictionary<long, double> Means(int[] axes)
-        {
-            var means = new SortedDictionary<long, double>();
-            foreach (var (group, cells) in Groups(axes))
-            {
-                var sum = 0.0;
-                foreach (var cell in cells)
-                {
-                    sum += _deviations[cell];
-                }
-
-                means[group] = sum / cells.Count;
-            }
-
-            return means;
-        }
-
-        private Dictionary<long, List<int>> Groups(int[] axes)
-        {
-            var groups = new Dictionary<long, List<int>>();
-            for (var cell = 0; cell < _levelOf.Length; cell++)
-            {
-                long group = 0;
-                for (var k = axes.Length - 1; k >= 0; k--)
-                {
-                    group = group * _levels[axes[k]].Length + _levelOf[cell][axes[k]];
-                }
-
-                if (!groups.TryGetValue(group, out var cells))
-                {
-                    cells = [];
-                    groups[group] = cells;
-                }
-
-                cells.Add(cell);
-            }
-
-            return groups;
+            var (counts, sums) = levels.Total(deviations, axes);
+            return [.. sums.Zip(counts, (sum, count) => sum / count)];
         }
     }
 }

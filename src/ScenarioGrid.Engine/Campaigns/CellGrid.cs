@@ -82,6 +82,19 @@ public sealed class CellGrid
         return settings;
     }
 
+    /// <summary>Returns some cells that are spread over a large grid, so that early results describe all of it.
+    /// </summary>
+    /// <remarks>A sampled design needs none, because its first points are spread already.</remarks>
+    public IEnumerable<long> ListScouts()
+    {
+        const int Scouts = 128;
+
+        // Multiples of the golden ratio fill an interval evenly, and have no period that a later axis could share.
+        const double Step = 0.6180339887498949;
+        var count = IsFullGrid && SweptAxes.Count > 1 && DesignCount > 4 * Scouts ? Scouts : 0;
+        return Enumerable.Range(1, count).Select(scout => (long)(scout * Step % 1 * DesignCount));
+    }
+
     /// <summary>Returns the grid cell that has the nearest level on each axis. A grid cell maps to itself.</summary>
     public long Nearest(long cell) => cell < SweptCount ? cell
         : Axes.Zip(Settings(cell)).Aggregate(0L, (n, a) => n * a.First.Levels + a.First.Nearest(a.Second));

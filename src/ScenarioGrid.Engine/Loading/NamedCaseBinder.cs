@@ -10,7 +10,7 @@ internal sealed class NamedCaseBinder(KeyReader keys, StressBinder stress)
     public const string Key = "cases";
 
     /// <summary>The largest number of named cases. Each multiplies the time and the memory of a run.</summary>
-    public const int MaxCases = 8;
+    public const int MaxCases = 64;
 
     public IReadOnlyList<NamedCase> Read(SpecMap scenario)
     {

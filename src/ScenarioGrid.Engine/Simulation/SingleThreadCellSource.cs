@@ -35,7 +35,8 @@ public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, W
     {
         List<CellResult> results = [.. known];
         var cells = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
-        var missing = plan.Campaign.FirstCells.Concat(cells).Except(results.ConvertAll(result => result.Cell));
+        var missing = plan.Campaign.FirstCells.Concat(plan.Cells.ListScouts()).Concat(cells)
+            .Except(results.ConvertAll(result => result.Cell));
         var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues);
         while (!runner.IsDone)
         {

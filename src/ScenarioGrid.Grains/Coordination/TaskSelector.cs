@@ -141,7 +141,7 @@ internal sealed class TaskSelector(
             .Where(index => MayAttempt(silo, shard, index, capable))
             .Select(index => new TaskOffer(shard, [index]));
 
-    /// <summary>Returns the tasks that were never attempted. The current configuration and the proposal lead.</summary>
+    /// <summary>Returns the tasks that were never attempted. The first cells lead.</summary>
     private IEnumerable<TaskOffer> FindFreshTasks(SiloSession silo, List<OpenShard> shards)
     {
         var first = ledger.FirstCells

@@ -265,7 +265,9 @@ internal sealed class CampaignService(
             size = columns is null ? size : size.WithRecord(plan);
 
             // The rounds of a search show no preliminary result.
-            var firstCells = submission.FollowUp is null ? plan.Campaign.FirstCells : null;
+            long[]? firstCells = submission.FollowUp is null
+                ? [.. plan.Campaign.FirstCells.Union(plan.Cells.ListScouts())]
+                : null;
             response = await StoreAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
                 contentHash, layout, firstCells, caller.IsMonitor, columns));

@@ -37,7 +37,7 @@ internal sealed class PlottedSweep
         Summary = summary;
         Reported = reported;
         All = [.. summary.Configurations.Where(configuration => configuration.Error is null)];
-        Limits = [.. summary.TightestFirst.Select(i => new PlottedMetric(summary.Limits[i], c => c.Limits[i]))];
+        Limits = [.. summary.TightestFirst.Select(i => new PlottedMetric(summary.Limits[i], c => c.SweptLimits[i]))];
         var isStressed = Compared.Any(c => c.Limits.Any(reading => reading.StressCase is not null));
         var objectives = summary.Objectives.Select((metric, i) => new PlottedMetric(metric, c => c.Objectives[i])
         {

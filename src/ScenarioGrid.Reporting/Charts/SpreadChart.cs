@@ -10,26 +10,28 @@ internal static class SpreadChart
 {
     private const int MaxLosses = 10;
 
-    /// <summary>Creates the picture, or returns null unless several instances lose.</summary>
+    /// <summary>Creates the picture, or returns null unless several instances lose in one named case.</summary>
     /// <param name="sweep">The configurations.</param>
     /// <param name="instances">The instances, wired as in the reported configuration.</param>
     public static Chart? Create(PlottedSweep sweep, IReadOnlyList<InstanceSpec> instances)
     {
         // A loss ranks by the configuration in which it is larger, so that a change cannot hide one that it creates.
         var summary = sweep.Summary;
-        var ranked = summary.Losses.OrderByDescending(loss => loss.Mean).DistinctBy(loss => loss.Instance).ToList();
-        if (ranked.Count < 2)
+        var cases = (summary.LossesByCase is [] ? summary.Losses : summary.LossesByCase)
+            .OrderByDescending(loss => loss.Mean).GroupBy(loss => loss.Case);
+        if (cases.FirstOrDefault(own => own.DistinctBy(loss => loss.Instance).Count() > 1) is not { } losses)
         {
             return null;
         }
 
+        var ranked = losses.DistinctBy(loss => loss.Instance).ToList();
         var dependants = FindDependants(instances, ranked[0].Instance);
         var source = ranked.Skip(1).Any(loss => dependants.Contains(loss.Instance)) ? ranked[0] : null;
         var others = ranked.FindAll(loss => loss != source);
         var today = summary.Today?.Cell == sweep.Reported.Cell ? null : summary.Today;
         SpreadLoss Compare(LossByInstance loss)
         {
-            double GetMean(long cell) => summary.Losses
+            double GetMean(long cell) => losses
                 .Where(other => other.Cell == cell && other.Instance == loss.Instance && other.Type == loss.Type)
                 .Select(other => other.Mean).FirstOrDefault();
             var after = GetMean(sweep.Reported.Cell);
@@ -49,8 +51,9 @@ internal static class SpreadChart
         var change = today is null ? "" : $", today → {sweep.FindRole(sweep.Reported.Cell)?.ToLowerInvariant()}";
         var scope = others.Count > MaxLosses ? $" Largest {MaxLosses} of {others.Count}." : "";
         scope += ranked[0].IsPartial ? " Cut off at the horizon." : "";
+        var place = losses.Key.Length > 0 ? $" in {losses.Key}" : "";
         return new Chart(
-            "spread", "Where the loss spreads", $"Mean {type}{change}. Losses can overlap.{scope}", [plot]);
+            "spread", "Where the loss spreads", $"Mean {type}{place}{change}. Losses can overlap.{scope}", [plot]);
     }
 
     private static string Format(double dollars) => Figures.Compact(Figures.FormatSampled(dollars, Usd.Info));

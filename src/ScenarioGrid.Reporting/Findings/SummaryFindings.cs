@@ -57,7 +57,7 @@ public static class SummaryFindings
         var counts = summary.Counts;
         var text = FormattableString.Invariant(
             $"The {counts.Done - counts.Omitted:N0} most relevant of {counts.Done:N0} configurations");
-        const string Detail = "The choice, the tables and the charts use these. The counts cover all configurations.";
+        const string Detail = "The choice and the tables use these. The counts and the region cover all of them.";
         var export = ShellCommand.Format(["report", runFolder ?? ".", "--format", "csv", "--out", "cells.csv"]);
         return LabelledFinding.Caveat(
             FindingCode.Shortlist, FindingTopic.Shown, text, Detail, $"Get all with: {export}");

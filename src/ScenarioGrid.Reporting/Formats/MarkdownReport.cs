@@ -24,8 +24,8 @@ internal sealed partial class MarkdownReport : ReportFormat
         List<string> paragraphs = [$"## {Escape(screen.Title)}", FormatParagraph(summary.Description), Opening];
         paragraphs.Add(Format([new("Campaign", [summary.Campaign, screen.Scope]), .. screen.Scenario]));
         paragraphs.AddRange(SummaryTables.Limits(screen).Tables.Select(Format));
-        paragraphs.Add(Format([.. screen.Victims, .. screen.Findings, screen.Checks]));
-        paragraphs.AddRange(evidence.Exposure().Concat(evidence.Specification()).SelectMany(Format));
+        paragraphs.Add(Format([.. screen.Victims, screen.Weakest, .. screen.Grid, .. screen.Findings, screen.Checks]));
+        paragraphs.AddRange(evidence.Exposure(summary).Concat(evidence.Specification()).SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
         paragraphs.AddRange(evidence.Appendix(summary).SelectMany(Format));
         paragraphs.Add("</details>\n");

@@ -30,8 +30,13 @@ public static class PreliminaryText
         var evaluated = Frontier.EvaluateCell(campaign, run.Grid, result);
         var worst = LimitResult.List(campaign, evaluated, result).GroupBy(
             limit => limit.Limit, (_, cases) => cases.OrderBy(limit => limit.Outcome.Margin).First().Estimate);
+
+        // A limit that applies to many cases appears only in its worst.
+        var all = Metric.FromLimits(campaign).Zip(worst, (limit, estimate) => (Limit: limit, Estimate: estimate));
+        var limits = all.GroupBy(row => (row.Limit.BaseName, row.Limit.Statistic, row.Limit.Limit))
+            .Select(cases => cases.MinBy(row => row.Limit.Read(row.Estimate).Margin));
         var lines = campaign.Limits.Count > 0
-            ? Metric.FromLimits(campaign).Zip(worst, Describe)
+            ? limits.Select(row => Describe(row.Limit, row.Estimate))
             : Metric.FromObjectives(campaign).Zip(evaluated.Objectives, Describe);
         return [heading, .. lines];
     }

@@ -19,6 +19,7 @@ public sealed class TerminalSummary(ReportData data)
 
     private const int MaxStatusWidth = 54;
     private const int BarWidth = 10;
+    private const int MaxListedCases = 3;
     private const int All = int.MaxValue;
 
     /// <summary>The sizes that are tried in turn until the screen fits. Limits and stresses are cut last.</summary>
@@ -40,7 +41,8 @@ public sealed class TerminalSummary(ReportData data)
     /// <summary>Returns the first screen. It counts whatever it leaves out.</summary>
     public StoredScreen CreateSummary()
     {
-        var lines = Budgets.Select(LayOut).FirstOrDefault(screen => screen.Count < Height) ?? LayOut(Budgets[^1]);
+        var lines = Budgets.SelectMany(Vary).Select(LayOut).FirstOrDefault(screen => screen.Count < Height)
+            ?? LayOut(Vary(Budgets[^1]).Last());
         return new StoredScreen([.. lines.Take(Height - 1).Select(ScreenPart.From)])
         {
             DetailsLabel = lines.Count < Height ? "Details" : "Continued in",
@@ -51,9 +53,10 @@ public sealed class TerminalSummary(ReportData data)
     public StoredScreen CreateDetails()
     {
         var evidence = new EvidenceBlocks(data);
-        List<StyledText> lines = [.. LayOutHead(All), .. LayOut(_screen.Checks, All), .. LayOutMissingLimits(All)];
-        lines.AddRange(_screen.Victims.SelectMany(row => LayOut(row)));
-        TextBlock[] blocks = [SummaryTables.Limits(_screen), .. evidence.Specification(), .. evidence.Exposure()];
+        List<StyledText> lines = [.. LayOutHead(Budgets[0]), .. LayOut(_screen.Checks), .. LayOutMissingLimits(All)];
+        lines.AddRange(_screen.Victims.Append(_screen.Weakest).Concat(_screen.Grid).SelectMany(row => LayOut(row)));
+        TextBlock[] blocks =
+            [SummaryTables.Limits(_screen), .. evidence.Specification(), .. evidence.Exposure(_screen.Summary)];
         var parts = blocks.Concat(evidence.Appendix(_screen.Summary)).Where(block => !block.IsEmpty)
             .SelectMany(StoredScreen.Convert);
         return new StoredScreen([.. lines.Select(ScreenPart.From), .. parts, .. CellDetails.List(data.Outcome)]);
@@ -71,10 +74,19 @@ public sealed class TerminalSummary(ReportData data)
         ? new string('━', (int)(Math.Clamp(share, 0, 1) * BarWidth)).PadRight(BarWidth, '·')
         : "";
 
+    /// <summary>Returns a budget, and then the same with less about many cases and about a small grid.</summary>
+    private IEnumerable<Budget> Vary(Budget budget)
+    {
+        var summary = _screen.Summary;
+        var brief = budget with { IsBrief = summary.Scenario.Count(named => !named.IsStressCase) > MaxListedCases };
+        var isSmall = summary.Counts.Total <= SummaryTables.MaxConfigurations;
+        return new[] { budget, brief, isSmall ? brief with { Grid = 1 } : brief }.Distinct();
+    }
+
     private List<StyledText> LayOut(Budget budget)
     {
         StyledText[] gap = budget.HasGaps && _screen.Rows.Count > 0 ? [""] : [];
-        List<StyledText> lines = [.. LayOutHead(budget.Stresses), .. gap, .. LayOutTable(budget), .. gap];
+        List<StyledText> lines = [.. LayOutHead(budget), .. gap, .. LayOutTable(budget), .. gap];
         var stressed = _screen.Rows.Where(row => row.Readings.Append(row.Worst).Any(reading =>
             reading is { StressCase: not null } or { Source: not (ReadingSource.Simulation or ReadingSource.Exact) }));
         static string Name(MetricRow row) =>
@@ -85,6 +97,8 @@ public sealed class TerminalSummary(ReportData data)
 
         // The victims give way to the findings on a crowded screen.
         lines.AddRange(_screen.Victims.Take(budget.Findings > 1 ? 1 : 0).SelectMany(row => LayOut(row)));
+        lines.AddRange(budget.Topics > 2 ? LayOut(_screen.Weakest, budget.Findings) : []);
+        lines.AddRange(_screen.Grid.Take(budget.Grid).SelectMany(row => LayOut(row, budget.Findings)));
         var topics = _screen.Findings;
         lines.AddRange(topics.Take(budget.Topics).SelectMany(row => LayOut(row, budget.Findings)));
         var counts = topics.Skip(budget.Topics).Select(row => $"{row.Label} ({row.Items.Count})");
@@ -110,12 +124,15 @@ public sealed class TerminalSummary(ReportData data)
         return limits.Items.Count == 0 ? [] : [CreateLabel(limits.Label) + SummaryScreen.LimitAdvice, .. lines];
     }
 
-    private List<StyledText> LayOutHead(int maxLines)
+    private List<StyledText> LayOutHead(Budget budget)
     {
         var badges = _screen.Badges.Select(badge => badge with { Text = $"{badge.Text.ToUpperInvariant()}  " });
         var status = StyledText.Concat(badges.Select(StyledText.From));
         var values = new LabelledRow(_screen.Action, [.. _screen.Headline.Select(value => value.ToString())]);
-        var rows = _screen.Scenario.Prepend(values).SelectMany(row => LayOut(row, maxLines));
+        var cases = budget.IsBrief
+            ? _screen.BriefScenario.SelectMany(row => LayOut(row, Math.Min(budget.Stresses, 2)))
+            : _screen.Scenario.SelectMany(row => LayOut(row, budget.Stresses));
+        var rows = LayOut(values, budget.Stresses).Concat(cases);
         var scope = StyledText.Faint(_screen.Scope);
 
         // Beside two long statuses, the scope would wrap into a narrow column.
@@ -198,5 +215,12 @@ public sealed class TerminalSummary(ReportData data)
 
     /// <summary>The lines for each topic and each case, and the rows for objectives, topics and limits.</summary>
     private sealed record Budget(
-        int Findings, int Objectives, bool HasGaps = true, int Topics = All, int Limits = All, int Stresses = All);
+        int Findings, int Objectives, bool HasGaps = true, int Topics = All, int Limits = All, int Stresses = All)
+    {
+        /// <summary>The number of rows about the whole grid.</summary>
+        public int Grid { get; init; } = All;
+
+        /// <summary>True if the named cases are listed without their stresses.</summary>
+        public bool IsBrief { get; init; }
+    }
 }

@@ -24,6 +24,13 @@ public sealed record ConfigurationSummary(
     /// <summary>The figure of each limit in its worst case.</summary>
     public IReadOnlyList<Reading> Limits { get; init; } = [];
 
+    /// <summary>The same without the checks, which only some configurations face. Charts compare these.</summary>
+    internal IReadOnlyList<Reading> SweptLimits
+    {
+        get => field ?? Limits;
+        init;
+    }
+
     /// <summary>The index of the limit with the worst mark and the least headroom, or null without limits.</summary>
     public int? BindingLimit => Limits.Count == 0 ? null : Limits.Index().MinBy(limit => limit.Item.Slack).Index;
 

@@ -20,6 +20,9 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
     /// <summary>A loss below one dollar is treated as rounding error.</summary>
     public const double MinLoss = 1;
 
+    /// <summary>The named case, or an empty text for a scenario without named cases.</summary>
+    public string Case { get; private init; } = "";
+
     /// <summary>The name of the measure, such as "vaults.badDebt".</summary>
     public string Measure => $"{Instance.Name}.{Port.Name}";
 
@@ -29,8 +32,12 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
     /// <summary>True if the mean is more than rounding error.</summary>
     public bool IsMaterial => Mean >= MinLoss;
 
-    /// <summary>Returns every possible loss of a configuration, with the largest mean first.</summary>
-    public static IReadOnlyList<InstanceLoss> Rank(ScenarioPlan plan, CellResult result)
+    /// <summary>Returns every possible loss of a configuration in its worst named case, largest mean first.</summary>
+    public static IReadOnlyList<InstanceLoss> Rank(ScenarioPlan plan, CellResult result) =>
+        [.. RankInAllCases(plan, result).DistinctBy(loss => loss.Measure)];
+
+    /// <summary>Returns every possible loss of a configuration in every named case, largest mean first.</summary>
+    public static IReadOnlyList<InstanceLoss> RankInAllCases(ScenarioPlan plan, CellResult result)
     {
         var campaign = plan.Campaign;
         var statistics = campaign.Statistics.ToList();
@@ -40,11 +47,13 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
         var bearers = FindBearers(plan, result.Cell).ToHashSet();
         var measures = campaign.Measures.Index().Where(m => bearers.Contains(m.Item.Instance)
             && m.Item is { IsSum: false, Slot: null, Port: { IsLoss: true, IsList: false } });
-        var losses = measures.Select(
-            m => new InstanceLoss(instances[m.Item.Instance], m.Item.Port, Get(m.Index, "mean"), Get(m.Index, "es99")));
+        InstanceLoss Read(int index, MeasureSpec measure) =>
+            new(instances[measure.Instance], measure.Port, Get(index, "mean"), Get(index, "es99"))
+            {
+                Case = campaign.NamedCases[measure.Case].Name,
+            };
 
-        // Each loss counts in the named case in which it is largest.
-        return [.. losses.OrderByDescending(loss => loss.Mean).DistinctBy(l => (l.Instance.Name, l.Port.Name))];
+        return [.. measures.Select(m => Read(m.Index, m.Item)).OrderByDescending(loss => loss.Mean)];
     }
 
     /// <summary>Returns the indices of the instances whose losses count in a configuration.</summary>

@@ -40,6 +40,9 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
     /// <summary>The index of the measure in the campaign.</summary>
     internal int Measure { get; private init; }
 
+    /// <summary>The name of the measure without its case.</summary>
+    internal string BaseName { get; private init; } = "";
+
     /// <summary>The name of the statistic, such as "p99".</summary>
     internal string Statistic { get; private init; } = "";
 
@@ -84,6 +87,7 @@ public sealed record Metric(string Name, string Label, MeasureGoal? Goal, [prope
             ShortLabel = Prose.RemoveArticle(MeasureLabels.GetNoun(campaign, spec)),
             IsExact = spec.IsExact,
             Measure = measure,
+            BaseName = spec.BaseName,
             Statistic = statistic,
             StatisticDefinition = labelled.DefineShortLabel(isValueAtRisk),
         };

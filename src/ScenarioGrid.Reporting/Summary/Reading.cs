@@ -24,6 +24,9 @@ public sealed record Reading(double Value, double Low, double High, ReadingSourc
     /// <summary>True if the figure repeats another configuration's check, and counts only beside that one.</summary>
     internal bool IsForComparison { get; init; }
 
+    /// <summary>True if every configuration of the sweep faces its conditions.</summary>
+    internal bool IsFromSweep => Source <= ReadingSource.Exact;
+
     /// <summary>The entry of a configuration that was not simulated under the conditions of a row.</summary>
     internal static Reading Missing { get; } =
         new(double.NaN, double.NaN, double.NaN, ReadingSource.Simulation) { IsMissing = true };

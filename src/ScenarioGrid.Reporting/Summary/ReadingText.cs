@@ -9,6 +9,13 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The words for the figures and codes of a <see cref="RunSummary"/>.</summary>
 public static class ReadingText
 {
+    /// <summary>Formats a loss as a share of what its instance secures. It is empty if that is unknown.</summary>
+    public static string FormatShare(LossByInstance loss)
+    {
+        var sign = loss.IsPartial ? "≥" : "";
+        return loss.Share is { } share ? sign + Figures.Compact(Figures.FormatSampled(share, Fraction.Info)) : "";
+    }
+
     /// <summary>Returns the symbol of a mark, or an empty text.</summary>
     public static string GetSymbol(Verdict? mark) => mark switch
     {

@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Assessment;
+using ScenarioGrid.Analysis.Sensitivity;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
@@ -57,7 +58,14 @@ public sealed record RunSummary(
     public required IReadOnlyList<ExactEffect> Effects { get; init; }
 
     /// <summary>The losses by instance in today's and the reported configuration, largest first within each.</summary>
+    /// <remarks>Each is from the named case in which it is largest.</remarks>
     public required IReadOnlyList<LossByInstance> Losses { get; init; }
+
+    /// <summary>The same losses in every named case. It is empty for a scenario with only one.</summary>
+    public IReadOnlyList<LossByInstance> LossesByCase { get; init; } = [];
+
+    /// <summary>What the sweep says about its whole grid, or null unless it has limits and several settings.</summary>
+    public GridSummary? Grid { get; init; }
 
     /// <summary>The thefts that an attacker cashes out, in today's and the reported configuration.</summary>
     public required IReadOnlyList<TheftSummary> Thefts { get; init; }
@@ -132,4 +140,12 @@ public sealed record ExactEffect(Metric Measure, double Before, double After);
 /// <summary>One loss of one instance in the scenario, in dollars. Losses of different types can overlap.</summary>
 public sealed record LossByInstance(
     long Cell, string Instance, string? Chain, string Measure, string Type, double Mean, double Es99,
-    bool IsPartial = false);
+    bool IsPartial = false)
+{
+    /// <summary>The named case, or an empty text for a scenario without named cases.</summary>
+    public string Case { get; init; } = "";
+
+    /// <summary>The mean as a share of the value or the loans that the instance secures, or null if that is unknown.
+    /// </summary>
+    public double? Share { get; init; }
+}

@@ -28,6 +28,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         var reported = columns.Find(column => column.Cell == _compared[^1].Index);
         var readings = reported?.Configuration.Limits ?? [];
         var run = data.Assessment;
+        LossByInstance[] losses = [.. _compared.SelectMany(ListLosses)];
         return new RunSummary(_campaign.Name, run.Reason, run.Current, run.Counts, data.Outcome.Provenance)
         {
             Description = data.Description.Trim(),
@@ -43,7 +44,9 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
             TightestFirst = [.. Enumerable.Range(0, readings.Count).OrderBy(limit => readings[limit].Slack)],
             Objectives = [.. _objectives, .. _defaults.Select(DescribeDefault)],
             Effects = [.. ListEffects(), .. CompareCapacity()],
-            Losses = [.. _compared.SelectMany(ListLosses)],
+            Losses = [.. losses.DistinctBy(loss => (loss.Cell, loss.Measure))],
+            LossesByCase = _campaign.NamedCases.Count > 1 ? losses : [],
+            Grid = run.Grid,
             Thefts = [.. _compared.SelectMany(cell => TheftSummary.List(data, cell, reader.Horizon.CutsScenario))],
             Configurations = all,
         };
@@ -78,6 +81,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         return configuration with
         {
             Limits = [.. cases.Select(readings => reader.FindWorst(cell, readings))],
+            SweptLimits = [.. cases.Select(all => reader.FindWorst(cell, all.FindAll(r => r.IsFromSweep)))],
             Objectives = [.. cell.Objectives.Select(ReadObjective), .. _defaults.Select(m => ReadDefault(number, m))],
             LimitsByCase = _compared.Any(compared => compared.Index == number) ? cases : [],
             Conditions = reader.ListConditions(cell, cases.SelectMany(readings => readings)),
@@ -182,10 +186,31 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         return [new ScenarioCase(name, [.. stresses], IsStressCase: true)];
     }
 
-    private IEnumerable<LossByInstance> ListLosses(EvaluatedCell cell) =>
-        data.RankLosses(cell).Where(loss => loss.IsMaterial).Select(loss => new LossByInstance(
+    private IEnumerable<LossByInstance> ListLosses(EvaluatedCell cell)
+    {
+        var losses = InstanceLoss.RankInAllCases(data.Plan, data.Results[cell.Index]).Where(loss => loss.IsMaterial);
+        var secured = losses.Select(loss => loss.Instance.Name).Distinct()
+            .ToDictionary(name => name, name => GetSecured(cell, name));
+        double? GetShare(InstanceLoss loss) =>
+            secured[loss.Instance.Name] is > 0 and < Quantity.None and var all ? loss.Mean / all : null;
+
+        return losses.Select(loss => new LossByInstance(
             cell.Index, loss.Instance.Name, InstanceLoss.GetChain(loss.Instance), loss.Measure, loss.Type, loss.Mean,
-            loss.ExpectedShortfall, reader.Horizon.CutsScenario));
+            loss.ExpectedShortfall, reader.Horizon.CutsScenario)
+        {
+            Case = loss.Case,
+            Share = GetShare(loss),
+        });
+    }
+
+    /// <summary>Returns the value that an instance locks or, if it locks none, its loans or other exposure.</summary>
+    private double GetSecured(EvaluatedCell cell, string name)
+    {
+        var (index, instance) = _campaign.Instances.Index().First(entry => entry.Item.Name == name);
+        return instance.Kind.IndexOf("tvl") is >= 0 and var locked
+            ? data.Plan.GetParameterValues(index, cell.Settings)[locked]
+            : ProposedChange.GetDebt(data.Plan, cell, index);
+    }
 
     /// <summary>Returns the business that full caps admit, for a proposal whose gain no book shows.</summary>
     private ExactEffect[] CompareCapacity()

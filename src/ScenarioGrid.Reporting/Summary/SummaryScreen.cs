@@ -123,10 +123,40 @@ public sealed class SummaryScreen(RunSummary summary)
     /// <summary>One row for each named case, and one for the deciding stress case.</summary>
     public IReadOnlyList<LabelledRow> Scenario => [.. summary.Scenario.Select(Describe)];
 
+    /// <summary>The same, with one row for all named cases. It has only their names.</summary>
+    public IReadOnlyList<LabelledRow> BriefScenario =>
+    [
+        new("Cases", [.. summary.Scenario.Where(named => !named.IsStressCase).Select(named => named.Name)]),
+        .. summary.Scenario.Where(stress => stress.IsStressCase).Select(Describe),
+    ];
+
+    /// <summary>The rows about the whole grid. Only a sweep of several settings has them.</summary>
+    public IReadOnlyList<LabelledRow> Grid =>
+        summary.Grid is { } grid ? new GridText(grid, summary.Parameters, summary.Limits).Rows : [];
+
+    /// <summary>The instance that loses the largest share in any named case. It has no items for one instance.
+    /// </summary>
+    public LabelledRow Weakest
+    {
+        get
+        {
+            string Describe(LossByInstance loss)
+            {
+                var role = ReadingText.GetLabel(summary.Columns.First(column => column.Cell == loss.Cell).Role);
+                return $"{role}: {loss.Instance} loses {ReadingText.FormatShare(loss)} in {loss.Case}";
+            }
+
+            var losses = summary.LossesByCase.Where(loss => loss.Share is not null).ToList();
+            var worst = losses.GroupBy(loss => loss.Cell, (_, own) => own.MaxBy(loss => loss.Share)!);
+            var hasSeveral = losses.DistinctBy(loss => loss.Instance).Count() > 1;
+            return new LabelledRow("Weakest", hasSeveral ? [.. worst.Select(Describe)] : []);
+        }
+    }
+
     /// <summary>The heading of each of the summary's columns, such as "Too tight: $8M".</summary>
     public IReadOnlyList<string> Headings => [.. summary.Columns.Select(GetHeading)];
 
-    /// <summary>Every limit, tightest first, followed by the exact effects and the objectives.</summary>
+    /// <summary>The limits, tightest first, followed by the exact effects and the objectives.</summary>
     public IReadOnlyList<MetricRow> Rows => field ??= [.. ListRows()];
 
     /// <summary>One row for each theft, with the mean loss of each party. The report draws them instead.</summary>
@@ -280,6 +310,22 @@ public sealed class SummaryScreen(RunSummary summary)
         return $"{role}: {name}{parameter.Format(column.Configuration.Settings[axis])}";
     }
 
+    /// <summary>Returns the limits, tightest first. One that applies to many cases appears only in its worst.</summary>
+    private IEnumerable<int> ListShownLimits(ConfigurationSummary reported)
+    {
+        var today = summary.Today?.Configuration ?? reported;
+        int[] Choose(IEnumerable<int> cases)
+        {
+            var own = cases.MinBy(limit => (reported.Limits[limit].Slack, today.Limits[limit].Slack));
+            var before = cases.MinBy(limit => today.Limits[limit].Slack);
+            return today.Limits[before].Mark == today.Limits[own].Mark ? [own] : [own, before];
+        }
+
+        var alike = summary.TightestFirst.GroupBy(
+            index => (summary.Limits[index].BaseName, summary.Limits[index].Statistic, summary.Limits[index].Limit));
+        return summary.TightestFirst.Intersect(alike.SelectMany(Choose));
+    }
+
     private IEnumerable<MetricRow> ListRows()
     {
         if (summary.Reported is not { } reported)
@@ -294,7 +340,8 @@ public sealed class SummaryScreen(RunSummary summary)
             Estimate.Exact(configuration.Cell == reported.Cell ? effect.After : effect.Before, paths: 1)));
 
         // An objective that also has a limit would give a second figure for the same loss.
-        var limits = summary.TightestFirst.SelectMany(index => new LimitRows(summary, index).List().Select(
+        var shown = ListShownLimits(reported.Configuration);
+        var limits = shown.SelectMany(index => new LimitRows(summary, index).List().Select(
             row => Compare(row.Metric, row.Read) with { Cases = row.Cases, Worst = row.Worst }));
         var objectives = summary.Objectives.Select((objective, index) => Compare(objective, c => c.Objectives[index]))
             .Where(row => summary.Limits.All(limit => limit.Label != row.Metric.Label));

@@ -14,13 +14,16 @@ public sealed class EvidenceBlocks(ReportData data)
     private const int HashLength = 16;
 
     /// <summary>Returns the exact figures, credit, holders, liquidity, losses and attack routes.</summary>
-    public IReadOnlyList<TextBlock> Exposure()
+    public IReadOnlyList<TextBlock> Exposure(RunSummary summary)
     {
         var compared = ProposalSummary.GetComparedCells(data)
             .Select(cell => (data.GetRole(cell), data.Exposures.Get(cell.Index))).ToList();
         TextBlock[] exact =
             [SubjectsBlock.Create(compared), RoutesBlock.Create(compared), FiguresBlock.Create(compared)];
-        return Keep([.. DescribeBooks(), new LossesBlock(data).Create(), .. exact]);
+        var losses = data.Campaign.NamedCases.Count > 1
+            ? CaseLossesBlock.Create(summary)
+            : new LossesBlock(data).Create();
+        return Keep([.. DescribeBooks(), losses, .. exact]);
     }
 
     /// <summary>Returns the attackers' best tactics, the assumed inputs and the feedback loops.</summary>

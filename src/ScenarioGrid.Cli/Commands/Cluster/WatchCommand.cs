@@ -48,7 +48,8 @@ internal static class WatchCommand
                 await using var link = await ClusterConnection.OpenAsync(
                     ClusterOption.GetRequired(parsed.GetValue(cluster)), terminal, deadline.Token);
                 pending = await FindAllAsync(link, parsed.GetValue(ids)!);
-                return ExitCode.FromStatuses(await WatchAsync(link, pending, terminal, deadline.Token));
+                var interim = new InterimSummary(link.ToRemoteCluster(parsed.GetCatalog()), terminal);
+                return ExitCode.FromStatuses(await WatchAsync(link, pending, interim, terminal, deadline.Token));
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested && pending.Count > 0)
             {
@@ -83,7 +84,7 @@ internal static class WatchCommand
     /// <summary>Removes each campaign from <paramref name="pending"/> when it ends, and returns all verdicts.</summary>
     /// <remarks>Progress counts the cells of a single campaign, and otherwise the campaigns.</remarks>
     private static async Task<List<RunStatus>> WatchAsync(
-        GridClient link, List<string> pending, Terminal terminal, CancellationToken stop)
+        GridClient link, List<string> pending, InterimSummary interim, Terminal terminal, CancellationToken stop)
     {
         var total = pending.Count;
         var silos = new SiloList(link);
@@ -105,6 +106,7 @@ internal static class WatchCommand
                 else if (total == 1)
                 {
                     progress.Show(status, await silos.GetAsync(status));
+                    await interim.UpdateAsync(status);
                 }
             }
 

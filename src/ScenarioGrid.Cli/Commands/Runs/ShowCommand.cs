@@ -73,7 +73,10 @@ internal static class ShowCommand
         var file = $"{RunLayout.GetShortPath(run.Folder)}/{RunLayout.Campaign}";
         return run.Manifest switch
         {
-            _ when done == run.Manifest.Cells && run.IsOfThisVersion =>
+            { Cluster: { } cluster, State: not "cancelled" } when done == run.Manifest.Cells =>
+                $"{id} has every configuration, and the cluster is checking them; follow it with: "
+                + ShellCommand.Format(["watch", id, "--cluster", cluster]),
+            _ when done == run.Manifest.Cells && run.IsOfThisVersion && !RunFolder.IsLocked(run.Folder) =>
                 $"{id} has every configuration but no report; write it with: {RunHints.FormatResumeCommand(run)}",
             _ when RunFolder.IsLocked(run.Folder) => $"{id} is running: {count} so far",
             { State: "cancelled" } => $"{id} was cancelled with {count}",

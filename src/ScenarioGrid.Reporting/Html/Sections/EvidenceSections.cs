@@ -20,7 +20,7 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
     public ReportSection[] Create() =>
     [
         CreateConfigurations(),
-        new("exposure", "Exposure") { Blocks = _evidence.Exposure() },
+        new("exposure", "Exposure") { Blocks = _evidence.Exposure(screen.Summary) },
         CreateOverTime(),
         CreateChecks(),
         new InputsSection(data).Create(),
@@ -58,7 +58,7 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
             Note = data.IsShortlist
                 ? "The command 'scenariogrid export' writes every configuration."
                 : "The files report.json and cells.csv contain every configuration.",
-            Charts = [.. charts.OfType<Chart>()],
+            Charts = [.. charts.Prepend(GridChart.Create(summary)).OfType<Chart>()],
             Blocks = [.. results, .. _evidence.Specification(), CostTables.Create(data)],
         };
     }

@@ -15,6 +15,8 @@ public sealed class SummaryView
     private const int MaxLimitsBesideThreePictures = 4;
     private const int MaxLossesBesideThreePictures = 8;
     private const int MaxHeadlineLength = 108;
+    private const int MaxBlockingLimits = 2;
+    private const int MaxListedCases = 8;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
     private const int FindingsLength = 280;
@@ -59,6 +61,9 @@ public sealed class SummaryView
     }
 
     public SummaryScreen Screen { get; }
+
+    public IReadOnlyList<LabelledRow> Scenario =>
+        Screen.Scenario.Count > MaxListedCases ? Screen.BriefScenario : Screen.Scenario;
 
     /// <summary>The description of the campaign, in its author's words. It may be empty.</summary>
     public string Question { get; }
@@ -110,7 +115,12 @@ public sealed class SummaryView
                 yield return (row with { Items = [.. row.Items.Take(count)] }, row.Items.Count - count);
             }
 
-            if (Screen.Summary is { Counts.Total: > SummaryTables.MaxConfigurations, Limits.Count: > 0 })
+            foreach (var row in Screen.Grid.Prepend(Screen.Weakest).Where(row => row.Items.Count > 0))
+            {
+                yield return (row.Take(MaxBlockingLimits), 0);
+            }
+
+            if (Screen.Summary is { Counts.Total: > SummaryTables.MaxConfigurations, Limits.Count: > 0, Grid: null })
             {
                 yield return (SummaryTables.CountByStatus(Screen.Summary), 0);
             }

@@ -40,7 +40,7 @@ public class AssumptionStepTests
         + "halfLife: 0s}]\n";
 
     private static DecisionState Check(Campaign campaign, ICaseRunner? runner = null) => DecisionProcess.Apply(
-        [new AssumptionStep(), new ConditionStep()],
+        [new AssumptionStep(new()), new ConditionStep()],
         new DecisionState(campaign, CellRunner.Run(new ScenarioPlan(campaign)), DecisionEvidence.None),
         runner ?? new LocalCaseRunner(campaign, new ParallelOptions()),
         CancellationToken.None);

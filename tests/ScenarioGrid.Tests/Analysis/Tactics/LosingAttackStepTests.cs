@@ -179,7 +179,7 @@ public sealed class LosingAttackStepTests
         var runner = CreateRunner(swept.Campaign);
 
         var state = DecisionProcess.Apply(
-            [new LosingAttackStep(), new AssumptionStep()], swept, runner, CancellationToken.None);
+            [new LosingAttackStep(), new AssumptionStep(new())], swept, runner, CancellationToken.None);
 
         Assert.Equal(holds, Assert.Single(state.Evidence.AssumptionChecks).Holds);
     }

@@ -119,7 +119,8 @@ public class LossesBlockTests
     }
 
     private static TextBlock GetLosses(RunOutcome outcome) =>
-        new EvidenceBlocks(new ReportData(outcome)).Exposure().Single(block => block.Id == "losses");
+        new EvidenceBlocks(new ReportData(outcome)).Exposure(outcome.Summarise())
+            .Single(block => block.Id == "losses");
 
     private static IEnumerable<string> GetRows(TextBlock block) =>
         block.Tables[0].Rows.Select(row => string.Join('|', row.Values.Select(value => value.Text)));

@@ -42,7 +42,8 @@ public class ProposalPostTests
         var rows = SummaryTables.Configurations(data.Summarise()).Tables[0].Rows;
 
         var statuses = rows.ToDictionary(row => row.Values[1].Text, row => row.Values[^1].Text);
-        var liquidity = new EvidenceBlocks(data).Exposure().Single(block => block.Id == "liquidity");
+        var liquidity = new EvidenceBlocks(data).Exposure(data.Summarise())
+            .Single(block => block.Id == "liquidity");
         Assert.Equal((4, "fail"), (statuses.Count, statuses["9,000,000"]));
         Assert.Equal("$6M", liquidity.Tables[0].Rows[0].Values[1].Text);
         Summaries.AssertFits(data.Outcome);
