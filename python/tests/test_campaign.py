@@ -64,6 +64,29 @@ def test_a_run_without_a_report_has_its_status_and_names_what_is_missing(campaig
             getattr(run, table)
 
 
+def test_a_sweep_of_several_settings_has_its_region(tmp_path):
+    file = tmp_path / "grid.yaml"
+    file.write_text("""
+version: 1
+campaign: grid
+paths: 8
+scenario:
+  horizon: 1h
+  instances:
+    bridge: {kind: multisig-bridge, tvl: 500M USD, immutable: true, limit: token-bucket, bucketRate: 1 USD/s}
+sweep:
+  bridge.bucketCapacity: [10M USD, 20M USD, 30M USD]
+  bridge.keyRotation: [1 /yr, 2 /yr]
+limits: [bridge.quorumLoss < 25M USD, bridge.annualLoss < 1B USD]
+""")
+
+    run = sg.Campaign(file, progress=None).run(runs=tmp_path)
+
+    assert run.region["matters"].to_dict() == {"bridge.bucketCapacity": True, "bridge.keyRotation": False}
+    assert run.region["to"]["bridge.bucketCapacity"] == 20e6
+    assert list(run.losses.columns) == ["cell", "instance", "type", "case", "mean", "es99", "share"]
+
+
 def test_a_proposal_is_judged_and_progress_is_reported(tmp_path):
     updates = []
 
