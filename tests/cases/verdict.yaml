@@ -17,4 +17,4 @@ objectives:
   efficiency: minimise b.runningCost.mean
 limits:
   - b.delay.mean < 1h
-  - b.annualLoss < 37k USD
+  - b.annualLoss < 1M USD

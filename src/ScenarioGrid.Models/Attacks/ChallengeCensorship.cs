@@ -50,7 +50,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// <example><code>
 /// instances:
 ///   ethereum: {kind: proof-of-stake-chain}
-///   rollup: {kind: optimistic-rollup, chain: ethereum}
+///   rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 2B USD}
 /// stress:
 ///   - {at: 1h, attack: challenge-censorship, target: rollup, budget: 50M USD,
 ///      claim: 1B USD}

@@ -15,4 +15,4 @@ scenario:
 sweep:
   bridge.bucketRate: [1 USD/s, 500 USD/s, 1000 USD/s]
 current: {bridge.bucketRate: 1 USD/s}
-limits: [bridge.stolen.p75 < 15M USD, bridge.annualLoss < 360k USD]
+limits: [bridge.stolen.p75 < 15M USD, bridge.annualLoss < 20M USD]

@@ -58,6 +58,17 @@ public sealed class FetchedLayoutTests(SmallRun run) : IAsyncLifetime, IDisposab
     }
 
     [Fact]
+    public async Task Show_does_not_advise_resume_while_the_cluster_runs_the_checks()
+    {
+        Status = Status with { State = CampaignState.Auditing, ResultHash = null };
+
+        var shown = (await RunAsync("show", Id)).Expect(ExitCode.Ok);
+
+        Assert.Contains($"scenariogrid watch {Id}", shown.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("resume", shown.Out + shown.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Submit_does_not_collect_results_with_another_layout()
     {
         Status = Status with { Layout = OtherLayout };
