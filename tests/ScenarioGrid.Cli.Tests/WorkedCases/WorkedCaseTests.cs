@@ -72,9 +72,11 @@ public class WorkedCaseTests
         .Where(answer => answer.Subject is not null)
         .ToLookup(answer => answer.Subject!);
 
-    /// <remarks>Some range must exclude zero, or a measure that is never computed would be right.</remarks>
+    /// <remarks>Some range must exclude zero, or a measure that is never computed would be right.
+    /// Money opens no route of a validity rollup, so its priced loss has no other value.</remarks>
     private static bool AreComplete(List<WorkedCase.Answer> answers) => answers.Exists(answer => answer.IsShortage)
-        && answers.Exists(answer => !answer.IsShortage) && answers.Exists(answer => !answer.Admits(0));
+        && answers.Exists(answer => !answer.IsShortage)
+        && answers.Exists(answer => !answer.Admits(0) || answer.Subject is ("validity-rollup", "pricedLoss"));
 
     private static string Format(IGrouping<KindMeasure, WorkedCase.Answer> answers)
     {
