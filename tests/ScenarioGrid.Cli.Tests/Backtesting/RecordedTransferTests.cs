@@ -105,7 +105,7 @@ public sealed class RecordedTransferTests(ITestOutputHelper output) : IDisposabl
         var campaign = Load($$"""
                 guard: {kind: outflow-guard, watched: bridge, targets: bridge, amount: {{amount}}, reaction: 1h,
                         hold: 12h}
-            limits: [guard.falsePauses.mean < 1]
+            limits: [guard.falsePauses.mean < 1, bridge.annualLoss < 50M USD]
             """);
 
         output.WriteLine($"false pauses: {EstimateLimited(campaign)}");
