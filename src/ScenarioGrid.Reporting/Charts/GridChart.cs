@@ -8,8 +8,6 @@ namespace ScenarioGrid.Reporting.Charts;
 /// <summary>The chart of the share of the whole grid that meets the limits, along each setting.</summary>
 internal static class GridChart
 {
-    private const int MaxSettings = 6;
-
     /// <summary>Creates the chart, or returns null unless the verdict differs within the grid.</summary>
     public static Chart? Create(RunSummary summary)
     {
@@ -19,20 +17,14 @@ internal static class GridChart
         }
 
         var verb = region.Verdict == Verdict.Fail ? "breach a limit" : "meet the limits";
-        var shown = grid.Settings.Zip(summary.Parameters).OrderByDescending(pair => pair.First.Share).Take(MaxSettings);
-        var series = shown.Select((pair, index) => CreateSeries(pair.First, pair.Second, index, verb));
-        var x = new ChartAxis("Value of each setting")
-        {
-            Ticks = [new(0, "lowest"), new(1, "highest")], Min = -0.03, Max = 1.03,
-        };
-        var y = ChartAxis.Create($"Share that {verb}", Fraction.Info, [1]);
+        var plots = grid.Settings.Zip(summary.Parameters).OrderByDescending(pair => pair.First.Share)
+            .Select(pair => CreatePlot(pair.First, pair.Second, verb));
         var scope = grid.Done < grid.Cells ? $"{grid.Done:N0} of {grid.Cells:N0}" : $"all {grid.Cells:N0}";
         var caption = $"Over {scope} configurations, before the checks. A flat line means no effect by itself.";
-        var plot = new CartesianPlot(x, y, [.. series]) { HasLegend = true };
-        return new Chart("grid", "Which settings decide?", caption, [plot]);
+        return new Chart("grid", $"How many {verb}?", caption, [.. plots]);
     }
 
-    private static ChartSeries CreateSeries(SettingEffect effect, VariedParameter parameter, int index, string verb)
+    private static CartesianPlot CreatePlot(SettingEffect effect, VariedParameter parameter, string verb)
     {
         ChartPoint CreatePoint(LevelShare level, int position) =>
             new(position / Math.Max(effect.Levels.Count - 1.0, 1), level.Share)
@@ -44,8 +36,14 @@ internal static class GridChart
                 ],
             };
 
-        return new(
-            parameter.Label, SeriesStyle.ConnectedPoints, ChartSeries.GetColour(index),
-            [.. effect.Levels.Select(CreatePoint)]);
+        ChartPoint[] points = [.. effect.Levels.Select(CreatePoint)];
+        var ends = new[] { 0, points.Length - 1 }.Distinct()
+            .Select(end => new AxisMark(points[end].X, parameter.Format(effect.Levels[end].Value)));
+        var x = new ChartAxis(parameter.Label) { Ticks = [.. ends], Min = -0.2, Max = 1.2 };
+        var series = new ChartSeries("Configurations", SeriesStyle.ConnectedPoints, ChartColour.Accent, points);
+        return new CartesianPlot(x, ChartAxis.Create("Configurations", Fraction.Info, [1]), [series])
+        {
+            Name = parameter.Label,
+        };
     }
 }
