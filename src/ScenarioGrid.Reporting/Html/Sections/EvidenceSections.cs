@@ -51,8 +51,11 @@ internal sealed class EvidenceSections(ReportData data, SummaryScreen screen, Pl
             ? [ParallelChart.Create(sweep), SensitivityChart.Create(data)]
             : [];
         var summary = screen.Summary;
+        var notes = screen.Grid
+            .Select(row => new TextNote(row.Label, string.Join(" · ", row.Items.Select(i => i.Text))));
+        var grid = new TextBlock("whole-grid", "The whole grid", [], [.. notes]);
         TextBlock[] results =
-            [SummaryTables.Limits(screen), SummaryTables.Cases(summary), SummaryTables.Configurations(summary)];
+            [grid, SummaryTables.Limits(screen), SummaryTables.Cases(summary), SummaryTables.Configurations(summary)];
         return new ReportSection("configurations", "Configurations")
         {
             Note = data.IsShortlist

@@ -15,7 +15,6 @@ public sealed class SummaryView
     private const int MaxLimitsBesideThreePictures = 4;
     private const int MaxLossesBesideThreePictures = 8;
     private const int MaxHeadlineLength = 108;
-    private const int MaxBlockingLimits = 2;
     private const int MaxListedCases = 8;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
@@ -115,9 +114,9 @@ public sealed class SummaryView
                 yield return (row with { Items = [.. row.Items.Take(count)] }, row.Items.Count - count);
             }
 
-            foreach (var row in Screen.Grid.Prepend(Screen.Weakest).Where(row => row.Items.Count > 0))
+            foreach (var row in Screen.Grid.Take(1).Prepend(Screen.Weakest).Where(row => row.Items.Count > 0))
             {
-                yield return (row.Take(MaxBlockingLimits), 0);
+                yield return (row, 0);
             }
 
             if (Screen.Summary is { Counts.Total: > SummaryTables.MaxConfigurations, Limits.Count: > 0, Grid: null })

@@ -59,6 +59,7 @@ public class LargeCampaignTests
             made.Status = made.Status with
             {
                 State = CampaignState.Completed, Done = grid.Count, EndedMs = 61_000, ResultHash = hash.ToString(),
+                AuditedReason = StatusReason.NoLimits,
             };
             return made;
         };

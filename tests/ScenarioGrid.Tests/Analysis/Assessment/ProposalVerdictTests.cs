@@ -31,7 +31,7 @@ public sealed class ProposalVerdictTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
-    [InlineData("cap-cut", "Pass", "lowers-risk")]
+    [InlineData("cap-cut", "Pass", "LowersRisk")]
     [InlineData("capo", "Pass", "11.17")]
     [InlineData("ltv-zero", "Pass", "Only existing loans")]
     [InlineData("rseth-attack", "Fail", "✗")]
