@@ -9,7 +9,7 @@ scenario:
   stressTick: 5m
   instances:
     bridge: {kind: multisig-bridge, tvl: 400M USD, outflow: 100 USD/s, signers: 9, threshold: 6, immutable: true,
-             limit: token-bucket, bucketRate: 3k USD/s, detectionTime: 10m, responseTime: 10m, pauseTime: none}
+             limit: token-bucket, bucketRate: 3k USD/s, detectionTime: 10m, pauseTime: none}
   stress:
     - {name: keys, at: 20m, shock: key-compromise, target: bridge}
     - {name: rush, at: 20m, shock: bridge-run, bridge: bridge, multiple: 100, for: 30m}

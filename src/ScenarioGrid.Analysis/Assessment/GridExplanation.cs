@@ -118,8 +118,9 @@ internal sealed class GridExplanation
         var examined = _state.Frontier.Cells
             .Where(cell => cell is { MeetsLimits: true, IsSkipped: false, Checks.Count: > 0 } && IsInside(cell.Index))
             .ToList();
+        var size = Enumerable.Range(0, _levels.Count).Count(row => search.Contains(box, row));
         return new GridRegion(
-            _sought, Enumerable.Range(0, _levels.Count).Count(row => search.Contains(box, row)), examined.Count,
+            _sought == Verdict.Fail, size, examined.Count,
             examined.Count(cell => assessment.GetVerdict(cell).Status == RunStatus.Pass),
             [.. box.Select(Describe).OfType<SettingRange>()]);
     }

@@ -1,5 +1,3 @@
-using ScenarioGrid.Engine.Statistics;
-
 namespace ScenarioGrid.Analysis.Sensitivity;
 
 /// <summary>What a sweep of several settings says about its whole grid. It describes the limits, not the checks.
@@ -25,13 +23,13 @@ public sealed record GridSummary(long Cells, long Meeting, long Undecided, long 
 }
 
 /// <summary>Ranges of settings within which every configuration with a result has the same verdict.</summary>
-/// <param name="Verdict">That verdict: a pass of the limits, or a failure.</param>
+/// <param name="IsBreaching">True if they breach a limit, and false if they meet all.</param>
 /// <param name="Cells">The number of those configurations.</param>
 /// <param name="Checked">The number of them that have faced checks behind a pass.</param>
 /// <param name="Passing">The number of them that have passed every check.</param>
 /// <param name="Ranges">The settings that are restricted. The others may have any swept value.</param>
 public sealed record GridRegion(
-    Verdict Verdict, long Cells, long Checked, long Passing, IReadOnlyList<SettingRange> Ranges);
+    bool IsBreaching, long Cells, long Checked, long Passing, IReadOnlyList<SettingRange> Ranges);
 
 /// <summary>The values that a setting has in a region.</summary>
 /// <param name="Parameter">The position of the setting in the sweep.</param>

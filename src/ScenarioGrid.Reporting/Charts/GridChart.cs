@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Sensitivity;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Summary;
 
@@ -16,7 +15,7 @@ internal static class GridChart
             return null;
         }
 
-        var verb = region.Verdict == Verdict.Fail ? "breach a limit" : "meet the limits";
+        var verb = region.IsBreaching ? "breach a limit" : "meet the limits";
         var plots = grid.Settings.Zip(summary.Parameters).OrderByDescending(pair => pair.First.Share)
             .Select(pair => CreatePlot(pair.First, pair.Second, verb));
         var scope = grid.Done < grid.Cells ? $"{grid.Done:N0} of {grid.Cells:N0}" : $"all {grid.Cells:N0}";

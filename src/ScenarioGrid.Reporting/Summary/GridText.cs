@@ -1,5 +1,4 @@
 using ScenarioGrid.Analysis.Sensitivity;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -22,7 +21,7 @@ public sealed class GridText(GridSummary grid, IReadOnlyList<VariedParameter> pa
 
     private LabelledRow DescribeRegion()
     {
-        var isBreaking = grid.Region?.Verdict == Verdict.Fail;
+        var isBreaking = grid.Region?.IsBreaching == true;
         var (count, verb) = isBreaking ? (grid.Breaching, "breach a limit") : (grid.Meeting, "meet the limits");
         var scope = grid.Done < grid.Cells ? $"the {Format(grid.Done)} of {Format(grid.Cells)} so far" : null;
         var undecided = grid.Undecided > 0 ? $" ({Format(grid.Undecided)} undecided)" : "";

@@ -82,9 +82,10 @@ public sealed class FalseMessages(OutflowLimitParameters limits, DetectionParame
     /// <summary>Records the theft of a tick.</summary>
     public void Record(in Tick tick, int i, in Theft.Outcome outcome)
     {
-        UnpaidMessages[i] = Vec.Max(UnpaidMessages[i] - outcome.Stolen, 0);
-        UnheldMessages[i] = Vec.Max(UnheldMessages[i] - outcome.Stolen, 0);
-        MessageHold[i] -= tick.Seconds;
+        var stolen = Vec.Where(HasFalseMessages[i], outcome.Stolen);
+        UnpaidMessages[i] = Vec.Max(UnpaidMessages[i] - stolen, 0);
+        UnheldMessages[i] = Vec.Max(UnheldMessages[i] - stolen, 0);
+        MessageHold[i] -= Vec.Where(HasFalseMessages[i], tick.Seconds);
         HasFalseMessages[i] &= !outcome.IsStopped;
     }
 }

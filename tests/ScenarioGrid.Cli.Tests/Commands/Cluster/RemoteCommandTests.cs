@@ -310,7 +310,7 @@ public class RemoteCommandTests(SmallRun run)
     }
 
     [Fact]
-    public async Task A_fetched_run_without_evidence_is_incomplete_until_it_is_resumed()
+    public async Task A_fetched_run_without_evidence_has_only_its_status_until_it_is_resumed()
     {
         using var runs = new TempFolder();
         await using var cluster = await StartFinishedAsync();
@@ -320,9 +320,9 @@ public class RemoteCommandTests(SmallRun run)
         (await ConsoleRun.RunAsync("resume", runs["small-01"])).Expect(ExitCode.Ok);
         var after = await RunOnAsync(cluster, "show", "small-01", "--runs", runs.Path);
 
-        Assert.Contains("INCOMPLETE", before.Out, StringComparison.Ordinal);
+        Assert.Contains("No report", before.Out, StringComparison.Ordinal);
         Assert.Contains("scenariogrid resume", before.Error, StringComparison.Ordinal);
-        Assert.DoesNotContain("INCOMPLETE", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("No report", after.Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
     }
 
     private async Task<FakeCluster> StartFinishedAsync(string id = "small-01")

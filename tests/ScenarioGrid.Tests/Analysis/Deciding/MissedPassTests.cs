@@ -36,7 +36,7 @@ public sealed class MissedPassTests
         string[] responses = [$"{Draw(5, 12)}m", $"{Draw(20, 60)}m"];
         string[] common =
         [
-            $"seed={seed}", $"assumptions={{bridge.bucketRate: [{Draw(10, 25)}00 USD/s]}}", "bridge.responseTime=",
+            $"seed={seed}", $"assumptions={{bridge.bucketRate: [{Draw(10, 25)}00 USD/s]}}",
             $"limits=[bridge.stolen.p95 in theft < {Draw(28, 38)}M USD, "
             + $"bridge.delayMax.p95 in busy-day < {Draw(30, 60)}m, bridge.annualLoss < 5M USD]",
         ];

@@ -41,7 +41,7 @@ public sealed class GridSummaryTests
         var grid = Summarise(campaign, CellRunner.Run(new ScenarioPlan(campaign)), shortlist);
 
         Assert.Equal((640, 4 * 3 * 16, 0), (grid.Done, grid.Meeting, grid.Undecided));
-        Assert.Equal((Verdict.Pass, grid.Meeting, 0), (grid.Region!.Verdict, grid.Region.Cells, grid.Region.Checked));
+        Assert.Equal((false, grid.Meeting, 0), (grid.Region!.IsBreaching, grid.Region.Cells, grid.Region.Checked));
         Assert.Equal([new(0, null, 40e6, null), new SettingRange(1, null, 1800, null)], grid.Region.Ranges);
         Assert.Equal([true, true, false], grid.Settings.Select(setting => setting.Matters));
         Assert.Equal([new(448, 448, 0), new LimitEffect(0, 0, 0)], grid.Limits);
@@ -85,7 +85,7 @@ public sealed class GridSummaryTests
             limits: [eth.price.p50 > 1200 USD]
             """));
 
-        Assert.Equal((Verdict.Fail, 4), (outcome.Assessment.Grid!.Region!.Verdict, outcome.Assessment.Grid.Breaching));
+        Assert.Equal((true, 4), (outcome.Assessment.Grid!.Region!.IsBreaching, outcome.Assessment.Grid.Breaching));
         Assert.Matches("Breaks at .* ≤ .50%", outcome.Print());
     }
 

@@ -49,7 +49,7 @@ public class LossesBlockTests
     {
         var text = Encoding.UTF8.GetString(Samples.Bytes(ReportFormats.Find(format), Create(Limit, Theft)));
 
-        Assert.Matches(@"(?s)Lenders to the thief.*60M.*Token holders.*30M.*Liquidity providers.*10M", text);
+        Assert.Matches(@"(?s)Lenders to the thief.*60M.*Token holders.*30M.*Buyers of stolen tokens.*10M", text);
         Assert.Matches(@"(?s)Losses by instance.*lend-1-0.*\$65M", text);
         Assert.DoesNotMatch(@"165M\sUSD", text);
     }
