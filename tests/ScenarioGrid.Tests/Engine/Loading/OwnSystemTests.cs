@@ -16,7 +16,8 @@ public class OwnSystemTests
     private const string Lenders = ", lenders: [aave, morpho]";
     private const string LaunchRate = ", launchRate: 1M /yr";
 
-    private static readonly (string, string) TheftLimit = ("limits:\n", "limits:\n  - bridge.stolen.p50 < 20M USD\n");
+    private static readonly (string, string) TheftLimit =
+        ("limits:\n", "limits:\n  - bridge.stolen.p50 < 20M USD\n  - bridge.annualLoss < 100M USD\n");
 
     private static readonly string Complete =
         File.ReadAllText(Path.Combine(Corpus.Root, "tests", "cases", "own-system.yaml"));
