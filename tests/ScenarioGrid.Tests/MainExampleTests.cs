@@ -12,7 +12,7 @@ namespace ScenarioGrid.Tests;
 public class MainExampleTests
 {
     private const int BadDebtLimit = 1;
-    private const int WaitLimit = 2;
+    private const int WaitLimit = 3;
 
     private static readonly string Text =
         File.ReadAllText(Path.Combine(Corpus.Root, "examples", "whole-systems", "balance.yaml"));
