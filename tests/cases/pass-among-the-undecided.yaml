@@ -1,5 +1,5 @@
 # Only a bucket of 20M USD also holds at the slower refill. Its theft is 20M + 3k USD/s * (3 * 10 min + 10 min) = 27.2M USD
-# at the 95th percentile, which 80 paths cannot tell from the limit.
+# at the 95th percentile, which 80 paths cannot distinguish from the limit.
 version: 1
 campaign: undecided-but-safe
 paths: 80

@@ -95,7 +95,7 @@ internal static class PushedReaders
     }
 
     /// <summary>Returns true if an average of another venue is not known to be harder to push.</summary>
-    /// <remarks>The route then has the cost of the dearest push that it needs, which understates the whole.</remarks>
+    /// <remarks>The route then costs as much as its most expensive push, which understates the total.</remarks>
     private static bool IsCheaperElsewhere(IWiredInstance source, IWiredInstance pushed)
     {
         static double? GetEffort(IWiredInstance oracle) =>

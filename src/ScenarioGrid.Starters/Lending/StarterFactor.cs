@@ -72,7 +72,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>The name of its market.</summary>
     public string Market => FittedMarket ?? (IsPrefixTaken ? $"{Prefix}-market" : Prefix);
 
-    /// <summary>The ending that tells its prefix from that of a larger factor.</summary>
+    /// <summary>The suffix that distinguishes its prefix from that of a larger factor.</summary>
     private string Ending { get; init; } = "";
 
     private bool IsPrefixTaken { get; init; }

@@ -33,7 +33,7 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
     /// <summary>The start of the names of its instances and shocks.</summary>
     internal string Prefix => InstanceNames.Derive(Name, "m") + Ending;
 
-    /// <summary>The ending that tells its prefix from that of a larger factor.</summary>
+    /// <summary>The suffix that distinguishes its prefix from that of a larger factor.</summary>
     private string Ending { get; init; } = "";
 
     /// <summary>Returns the largest and the changed markets, and the factors that the others follow.</summary>

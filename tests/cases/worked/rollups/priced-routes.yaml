@@ -1,5 +1,5 @@
 # How much can money alone take from an optimistic rollup?
-# Whoever keeps every challenge out for the whole window can withdraw all that is locked. Nothing says what that costs
+# An attacker who censors every challenge for the whole window can withdraw all that is locked. That cost is unknown
 # in the first rollup. In the second, the defenders have 1,000 USD, so it costs far less than it takes.
 # A validity rollup has no challenge to keep out, however slow its provers are.
 # ordinary: untested.pricedLoss 499000000 501000000
