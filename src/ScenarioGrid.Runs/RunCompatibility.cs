@@ -79,14 +79,18 @@ public static class RunCompatibility
     }
 
     /// <summary>Returns the advice that follows the name of a damaged file of a run.</summary>
-    internal static string DescribeRepair(RunManifest manifest, ComponentCatalog kinds, string path) => manifest switch
+    /// <remarks>A fetched run gets both remedies, because the cluster's copy can be damaged or gone too.</remarks>
+    internal static string DescribeRepair(RunManifest manifest, ComponentCatalog kinds, string path)
     {
-        { Cluster: { } cluster } =>
-            $"delete it and fetch it again with: {ShellCommand.Format(["show", manifest.Run, "--cluster", cluster])}",
-        _ when CanCompute(manifest, kinds) =>
-            $"compute it again with: {ShellCommand.Format(["resume", RunLayout.GetShortPath(path)])}",
-        _ => "restore it from a copy of the run",
-    };
+        var fetch = manifest.Cluster is { } cluster
+            ? $"delete it and fetch it again with: {ShellCommand.Format(["show", manifest.Run, "--cluster", cluster])}"
+            : null;
+        var compute = CanCompute(manifest, kinds)
+            ? $"compute it again with: {ShellCommand.Format(["resume", RunLayout.GetShortPath(path)])}"
+            : null;
+        var remedies = new[] { fetch, compute }.OfType<string>().DefaultIfEmpty("restore it from a copy of the run");
+        return string.Join("; or ", remedies);
+    }
 
     private static bool IsLoaded(string plugin, ComponentCatalog catalog) =>
         Plugin.FindAll(catalog).Any(loaded => loaded.Id.Name == plugin);
