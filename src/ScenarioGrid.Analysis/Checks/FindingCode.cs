@@ -115,6 +115,11 @@ public enum FindingCode
     /// <remarks>Subject: the entry to add under <c>stress</c>. Figures: <c>stolen</c>, the median theft.</remarks>
     TheftWithoutThief,
 
+    /// <summary>A case robs a bridge, and a limited lender accepts a wrapper of its token, which no attack can make.
+    /// </summary>
+    /// <remarks>Subject: "WRAPPER with TOKEN", both markets. Figures: <c>stolen</c>, the median theft.</remarks>
+    TheftBehindWrapper,
+
     /// <summary>
     /// A case shows a theft or bad debt that no limit covers. The value is its VaR 95. A horizon is given if the loss
     /// occurs only after the scenario. If only a listed assumption shows it, <c>assumedValue</c> replaces the value.

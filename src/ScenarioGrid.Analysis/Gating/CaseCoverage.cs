@@ -19,6 +19,9 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     private List<MeasureSpec> Limited =>
         field ??= [.. _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term])];
 
+    /// <summary>Returns true for an attack that spends stolen funds.</summary>
+    public static bool IsThief(InstanceSpec attack) => attack.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true);
+
     /// <summary>Returns the first reason why the limits do not test the scenario, or null.</summary>
     public Finding? FindGap()
     {
@@ -69,12 +72,15 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         {
             foreach (var token in FindSources(venue).Where(source => source.Kind.Family == Family.Markets))
             {
-                var isDirect = FindMarket(venue) == token;
+                var sold = FindMarket(venue)!;
+                var isAccepted = takesPledges && IsBackedBy(sold, token);
                 var bridges = token.Slots.GetValueOrDefault("bridge", []).Select(FindInstance);
-                if (bridges.FirstOrDefault() is { } bridge
-                    && !HasThief(namedCase, bridge, isDirect && takesPledges ? lender : null))
+                if (bridges.FirstOrDefault() is { } bridge && !HasThief(namedCase, bridge, isAccepted ? lender : null))
                 {
-                    yield return new(namedCase, bridge.Name, token.Name, isDirect ? venue.Name : FindVenue(token));
+                    yield return new(namedCase, bridge.Name, token.Name, sold == token ? venue.Name : FindVenue(token))
+                    {
+                        Wrapper = isAccepted && sold != token ? sold.Name : null,
+                    };
                 }
             }
         }
@@ -83,7 +89,10 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     private InstanceSpec? FindMarket(InstanceSpec venue) =>
         FindSources(venue).Find(source => source.Kind.Family == Family.Markets);
 
-    /// <summary>Returns a venue for a token that a lender accepts only in a wrapper, or else a placeholder.</summary>
+    private bool IsBackedBy(InstanceSpec market, InstanceSpec token) => market == token
+        || market.Slots.GetValueOrDefault("underlying", []).Any(name => IsBackedBy(FindInstance(name), token));
+
+    /// <summary>Returns a venue for a token that a lender does not sell itself, or else a placeholder.</summary>
     private string FindVenue(InstanceSpec token) => _campaign.Instances
         .FirstOrDefault(venue => venue.Kind.Family == Family.Venues && FindMarket(venue) == token)?.Name ?? "VENUE";
 
@@ -92,7 +101,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     private bool HasThief(int namedCase, InstanceSpec bridge, InstanceSpec? lender)
     {
         var thieves = _campaign.Instances
-            .Where(attack => attack.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true))
+            .Where(IsThief)
             .Where(attack => ListUsed(attack).Contains(bridge))
             .Where(attack => lender is null || ListUsed(attack).Contains(lender));
         return thieves.Any(attack => Cases[namedCase].Includes(attack.Name)
@@ -123,7 +132,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         }
 
         // An attack is its own cause, unless it only spends stolen funds.
-        var isOwnCause = owner.Kind.IsAttack && !owner.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true);
+        var isOwnCause = owner.Kind.IsAttack && !IsThief(owner);
         var needed = causes.FindAll(cause => cause.TakesFunds) is [_, ..] thefts ? thefts : causes;
         return isOwnCause || needed.Count == 0 || needed.Exists(cause => limited.Exists(cause.OccursIn))
             ? null
@@ -208,4 +217,8 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
 /// <param name="Bridge">The bridge.</param>
 /// <param name="Market">The market of its token, which a limited lender accepts.</param>
 /// <param name="Venue">The venue or router at which that lender sells the token.</param>
-internal sealed record UnusedTheft(int Case, string Bridge, string Market, string Venue);
+internal sealed record UnusedTheft(int Case, string Bridge, string Market, string Venue)
+{
+    /// <summary>The market that the lender accepts in place of the token, if it accepts only a wrapper.</summary>
+    public string? Wrapper { get; init; }
+}

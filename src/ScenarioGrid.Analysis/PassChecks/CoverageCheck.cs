@@ -19,16 +19,31 @@ internal sealed class CoverageCheck : IPassCheck
         return cases.Select(required =>
         {
             var coverage = new CaseCoverage(plan, required.Request.Settings);
-            return (coverage.FindGap() ?? FindMissingThief(inspector, required, coverage)) is { } gap
+            var thefts = coverage.ListUnusedThefts().Where(theft => !IsUsedInTwin(plan, theft, required, cases));
+            return (coverage.FindGap() ?? FindMissingThief(inspector, required, thefts)) is { } gap
                 ? required.Withhold(Check, CaseOutcome.NotTested, gap)
                 : required.Hold(Check);
         });
     }
 
-    /// <remarks>Only a simulation shows whether a case robs a bridge, because a shock can take too few keys.</remarks>
-    private static Finding? FindMissingThief(CellInspector inspector, RequiredCase required, CaseCoverage coverage)
+    /// <summary>Returns true if a theft is used in a case that differs only in the severity of sales.</summary>
+    /// <remarks>A stress case may turn the sale off, to test a thief who withdraws the locked assets instead.</remarks>
+    private static bool IsUsedInTwin(
+        ScenarioPlan plan, UnusedTheft theft, RequiredCase required, List<RequiredCase> cases)
     {
-        if (required.Tactic is not null || coverage.ListUnusedThefts().ToList() is not [_, ..] thefts)
+        bool ScalesThief(Axis axis) => axis is { Target: AxisTarget.Schedule, Parameter: StressTime.SeverityField }
+            && plan.Campaign.Instances.Any(attack => attack.Name == axis.Owner && CaseCoverage.IsThief(attack));
+        IEnumerable<double> ListOtherValues(RequiredCase other) =>
+            Axis.Assign(plan.Axes, other.Request.Settings).Where(a => !ScalesThief(a.Axis)).Select(a => a.Value);
+        return cases.Where(other => ListOtherValues(other).SequenceEqual(ListOtherValues(required)))
+            .Any(twin => !new CaseCoverage(plan, twin.Request.Settings).ListUnusedThefts().Contains(theft));
+    }
+
+    /// <remarks>Only a simulation shows whether a case robs a bridge, because a shock can take too few keys.</remarks>
+    private static Finding? FindMissingThief(
+        CellInspector inspector, RequiredCase required, IEnumerable<UnusedTheft> unused)
+    {
+        if (required.Tactic is not null || unused.ToList() is not [_, ..] thefts)
         {
             return null;
         }
@@ -43,6 +58,13 @@ internal sealed class CoverageCheck : IPassCheck
         if (thefts.MaxBy(GetStolen) is not { } largest || GetStolen(largest) <= 0)
         {
             return null;
+        }
+
+        if (largest.Wrapper is { } wrapper)
+        {
+            var edit = $"{wrapper} with {largest.Market}";
+            return new Finding(FindingCode.TheftBehindWrapper, FindingSeverity.Error) { Subject = edit }
+                .With("stolen", GetStolen(largest));
         }
 
         var onset = campaign.Shocks.Where(shock => campaign.NamedCases[largest.Case].Includes(shock.Name))

@@ -107,6 +107,11 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             "A thief can borrow against the tokens before their price falls. If the campaign has such an attack "
             + "already, list it in this case, and let its \"lenders\" include every limited lender.",
             $"Add this under \"stress\": - {finding.Subject}"),
+        FindingCode.TheftBehindWrapper => new(
+            Open, $"The stolen {Dollars(finding.GetFigure("stolen"))} cannot reach a lender that accepts a wrapper",
+            "A real thief can wrap the tokens and borrow against them, but the simulated one pledges only the token "
+            + "that it stole. Treat the wrapper as that token, so that the lender is tested.",
+            $"At the lender's oracle and venues, replace the market {finding.Subject}."),
         FindingCode.ReplayTooShort => new(
             Open, "Less than a day of the record is replayed", Advice: "Run again with a horizon of weeks."),
         FindingCode.DataMissing => new(

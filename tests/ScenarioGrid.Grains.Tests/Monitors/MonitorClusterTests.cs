@@ -52,7 +52,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 
         """;
 
-    private const string Limits = "limits: [bridge.downtime.mean < 1d]\n";
+    private const string Limits = "limits: [bridge.downtime.mean < 1d, bridge.annualLoss < 1000M USD]\n";
     private const string Sweep = "sweep: {bridge.threshold: [7, 11, 18]}\n";
     private const string Campaign = Scenario + Limits + Sweep + "current: {}\n";
 
@@ -75,7 +75,7 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
 
         await PushAsync(threshold: 19);
         var failure = (await ReceiveAsync()).Data.Entry;
-        var limit = Assert.Single(failure.Limits);
+        var limit = failure.Limits[0];
         Assert.Equal((MonitorState.Fail, Verdict.Fail), (failure.State, limit.Verdict));
         Assert.Equal(("s", 86_400), (limit.Unit, limit.Limit));
         Assert.InRange(limit.Low!.Value, limit.Limit, limit.Value!.Value);
