@@ -8,4 +8,8 @@ namespace ScenarioGrid.Cli.Output;
 /// <param name="Snapshot">The version that is shown, or null if the instance has none yet.</param>
 /// <param name="Answers">The figures of that version, or null.</param>
 internal sealed record InstanceDetails(
-    InstanceStatus Status, SnapshotSummary[] Versions, Snapshot? Snapshot = null, InstanceAnswers? Answers = null);
+    InstanceStatus Status, SnapshotSummary[] Versions, Snapshot? Snapshot = null, InstanceAnswers? Answers = null)
+{
+    /// <summary>The split of sales if the instance is a router, or else null.</summary>
+    public RouterSplit? Split { get; init; }
+}

@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Tables;
+using ScenarioGrid.Web.Pages.Monitors;
 
 namespace ScenarioGrid.Cli.Output;
 
@@ -44,6 +45,11 @@ internal static class InstancePrinter
         terminal.WriteParagraph(
             StyledText.Bold(status.Name) + $": {FormatCategory(status)} of kind {status.Kind}, owner {status.Owner}");
         terminal.WriteItem("Chain:    ", status.Chain ?? "not stated");
+        if (status.Venues is { } venues)
+        {
+            terminal.WriteItem("Venues:   ", string.Join(", ", venues));
+        }
+
         terminal.WriteItem("Latest:   ", status.Latest is { } latest ? Describe(latest) : "no snapshot yet");
         terminal.WriteItem("Refresh:  ", StyledText.From(FormatRefresh(status.Refresh)));
         if (status.Refresh is { Schedule: var schedule } refresh)
@@ -90,6 +96,7 @@ internal static class InstancePrinter
         }
 
         PrintAnswers(answers, terminal);
+        ExposurePrinter.Print(details.Split is { } split ? SplitBlock.Create(split) : TextBlock.Empty, terminal);
         var routes = answers.Routes.Select(route => route.ToAttackRoute());
         ExposurePrinter.Print(RoutesBlock.Create(details.Status.Name, routes), terminal);
         PrintVersions(details, terminal);

@@ -61,6 +61,14 @@ public interface IRegistryService
     [Alias("Answers")]
     Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller);
 
+    /// <summary>Returns how a router would split a sale among its venues today, and at what cost.</summary>
+    /// <param name="instance">The router.</param>
+    /// <param name="sale">The size in dollars, or null for sizes from 10k to 100M.</param>
+    /// <param name="caller">The user.</param>
+    /// <exception cref="GridException">UNKNOWN_INSTANCE, INVALID.</exception>
+    [Alias("Split")]
+    Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller);
+
     /// <summary>Asks all instances of one owner for their exposure to an asset. It fails if one cannot answer.
     /// </summary>
     /// <param name="subject">The name of a bridge, for the asset that it backs, or else a symbol in any case. An

@@ -44,6 +44,10 @@ public sealed record InstanceStatus(
     [Id(9)]
     public string? Chain { get; init; }
 
+    /// <summary>The registered names of a router's venues, or null for any other instance.</summary>
+    [Id(10)]
+    public string[]? Venues { get; init; }
+
     /// <summary>The text <c>OWNER:NAME</c>, by which an operator can name the instance of any user.</summary>
     public string Id => $"{Owner}:{Name}";
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
 
 namespace ScenarioGrid.Client.Monitoring;
@@ -10,8 +11,18 @@ public sealed class RegistrySource(IRegistryService registry, Caller caller) : I
 {
     private readonly List<Snapshot> _snapshots = [];
 
+    /// <summary>True to leave out the tables, which finding the venues of routers does not need.</summary>
+    public bool SkipsTables { get; init; }
+
     /// <summary>The snapshots that were resolved, in order.</summary>
     public IReadOnlyList<Snapshot> Snapshots => _snapshots;
+
+    /// <summary>Returns the names of a router's venues, with the router's owner if its name has one.</summary>
+    public static string[] ListVenues(string router, SnapshotContent content)
+    {
+        var owner = router[..(router.IndexOf(':', StringComparison.Ordinal) + 1)];
+        return Array.ConvertAll(content.Venues ?? [], venue => owner + venue);
+    }
 
     /// <inheritdoc/>
     /// <exception cref="GridException">The registry is unavailable, or a table is damaged.</exception>
@@ -23,10 +34,16 @@ public sealed class RegistrySource(IRegistryService registry, Caller caller) : I
             var selector = new SnapshotSelector(reference.Version, reference.AsOf);
             var snapshot = await registry.GetSnapshotAsync(reference.Name, selector, caller);
             var content = snapshot.Content;
-            var tables = await SnapshotTransfer.DownloadAsync(registry, reference.Name, content, caller);
+            var tables = SkipsTables
+                ? TableSet.Empty
+                : await SnapshotTransfer.DownloadAsync(registry, reference.Name, content, caller);
             _snapshots.Add(snapshot);
             return new ResolvedInstance(
-                content.Definition, tables, Describe(snapshot), content.Description, content.Warnings ?? []);
+                content.Definition, tables, Describe(snapshot), content.Description, content.Warnings ?? [])
+            {
+                Venues = ListVenues(reference.Name, content),
+                DataTime = snapshot.Summary.DataTime,
+            };
         }
         catch (GridException e)
             when (e.Code is GridErrorCode.UnknownInstance or GridErrorCode.UnknownSnapshot or GridErrorCode.Invalid)

@@ -37,6 +37,10 @@ public sealed record SnapshotContent(
     /// </summary>
     [Id(8)]
     public Dictionary<string, string>? Addresses { get; init; }
+
+    /// <summary>The registered names of a router's venues. A later snapshot that omits them keeps them.</summary>
+    [Id(9)]
+    public string[]? Venues { get; init; }
 }
 
 /// <summary>The block at which a snapshot was read.</summary>

@@ -8,7 +8,11 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Client.Monitoring;
 
 /// <summary>A snapshot with the tables that it refers to.</summary>
-public sealed record PreparedSnapshot(SnapshotContent Content, TableSet Tables);
+public sealed record PreparedSnapshot(SnapshotContent Content, TableSet Tables)
+{
+    /// <summary>The slots that its file sets, which a snapshot does not store.</summary>
+    public IReadOnlyList<string> OmittedSlots { get; init; } = [];
+}
 
 /// <summary>The choices for reading a snapshot from files.</summary>
 public sealed record SnapshotFileOptions
@@ -62,8 +66,9 @@ public static class SnapshotFiles
             Asset = imported?.Asset,
             QuoteAsset = imported?.QuoteAsset,
             Addresses = imported?.Addresses,
+            Venues = instance.Venues.Count > 0 ? [.. instance.Venues] : null,
         };
-        return new PreparedSnapshot(content, instance.Tables);
+        return new PreparedSnapshot(content, instance.Tables) { OmittedSlots = instance.OmittedSlots };
     }
 
     /// <summary>Returns the names of the instances of an import.</summary>

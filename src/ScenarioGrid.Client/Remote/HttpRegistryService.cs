@@ -49,6 +49,9 @@ public sealed class HttpRegistryService(HttpTransport http) : IRegistryService
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller) =>
         GetAsync<InstanceAnswers>($"{InstancePath(instance)}/answers{FormatQuery(("version", version))}");
 
+    public Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller) =>
+        GetAsync<RouterSplit>($"{InstancePath(instance)}/split{FormatQuery(("sale", sale))}");
+
     public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
         GetAsync<SystemExposure>($"api/v1/exposure/{Uri.EscapeDataString(subject)}");
 

@@ -33,6 +33,9 @@ public sealed class RetryingRegistryService(IRegistryService inner, RetryPolicy 
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller) =>
         retries.CallAsync(() => inner.GetAnswersAsync(instance, version, caller));
 
+    public Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller) =>
+        retries.CallAsync(() => inner.GetSplitAsync(instance, sale, caller));
+
     public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
         retries.CallAsync(() => inner.GetExposureAsync(subject, caller));
 

@@ -71,7 +71,8 @@ public static class CampaignFile
         }
 
         if (!CheckVersion(map, problems) || SharedSettings.Expand(map, problems) is not { } expanded
-            || !CampaignSize.CheckSections(expanded, problems) || InstanceReferences.Reject(expanded, problems))
+            || !CampaignSize.CheckSections(expanded, problems)
+            || InstanceReferences.Reject(expanded, catalog, problems))
         {
             return null;
         }

@@ -21,7 +21,7 @@ public sealed class CampaignSource
     private readonly ComponentCatalog _catalog;
     private readonly InputFiles _inputs;
     private readonly IncludedFiles _includedFiles;
-    private readonly InstanceReferences _references = new();
+    private readonly InstanceReferences _references;
 
     private CampaignSource(string file, SpecMap root, string text, InputFiles inputs)
     {
@@ -30,6 +30,7 @@ public sealed class CampaignSource
         _text = text;
         _catalog = inputs.Catalog;
         _inputs = inputs;
+        _references = new InstanceReferences(_catalog);
         _includedFiles = new IncludedFiles(inputs.Folders);
     }
 
@@ -125,7 +126,7 @@ public sealed class CampaignSource
     {
         SpecText.AddSource(_file, _text, problems);
         if (Compose(overrides, problems) is not { } composed
-            || _references.Fit(composed, _catalog, problems) is not { } root)
+            || _references.Fit(composed, problems) is not { } root)
         {
             return null;
         }

@@ -14,7 +14,11 @@ public interface IInstanceSource
 /// <param name="Name">The name of the registered instance.</param>
 /// <param name="Version">The number of the version, or null.</param>
 /// <param name="AsOf">The latest data time that the snapshot may have, or null.</param>
-public sealed record InstanceReference(string Name, int? Version = null, DateTimeOffset? AsOf = null);
+public sealed record InstanceReference(string Name, int? Version = null, DateTimeOffset? AsOf = null)
+{
+    /// <summary>True if it does not follow new snapshots.</summary>
+    public bool IsFixed => Version is not null || AsOf is not null;
+}
 
 /// <summary>A snapshot of a registered instance.</summary>
 /// <param name="Definition">A YAML map with the kind and the parameters.</param>
@@ -23,7 +27,14 @@ public sealed record InstanceReference(string Name, int? Version = null, DateTim
 /// <param name="Description">Sentences on the source of the data, or null.</param>
 /// <param name="Warnings">Properties of the data that make results less reliable.</param>
 public sealed record ResolvedInstance(
-    string Definition, TableSet Tables, string Origin, string? Description, IReadOnlyList<string> Warnings);
+    string Definition, TableSet Tables, string Origin, string? Description, IReadOnlyList<string> Warnings)
+{
+    /// <summary>The registered names of a router's venues.</summary>
+    public IReadOnlyList<string> Venues { get; init; } = [];
+
+    /// <summary>The time that the data describes, as of which a fixed version of a router has its venues.</summary>
+    public DateTimeOffset? DataTime { get; init; }
+}
 
 /// <summary>The error for a reference to an instance or a snapshot that does not exist.</summary>
 public sealed class UnresolvedInstanceException(string message) : Exception(message);

@@ -14,6 +14,12 @@ namespace ScenarioGrid.Engine.Loading;
 public sealed record InstanceFile(
     string Definition, TableSet Tables, string Description, IReadOnlyList<string> Warnings)
 {
+    /// <summary>The registered names of a router's venues.</summary>
+    public IReadOnlyList<string> Venues { get; init; } = [];
+
+    /// <summary>The slots that the file sets, but that only a campaign can use.</summary>
+    public IReadOnlyList<string> OmittedSlots { get; init; } = [];
+
     /// <summary>Reads and validates an instance.</summary>
     /// <param name="path">A campaign, a file that a campaign can include, or a map with a kind and parameters.</param>
     /// <param name="name">The name of the instance, or null if the file has only one besides markets.</param>
@@ -70,6 +76,9 @@ public sealed record InstanceFile(
             return null;
         }
 
+        var venues = RouterVenues.IsRouter(kind) && slots.Remove(RouterVenues.Slot)
+            ? RouterVenues.ListNames(root, instance, keys)
+            : [];
         var omitted = slots.Count > 0 ? $" The campaign must set {string.Join(", ", slots)}, which were left out." : "";
         var warnings = (keys.OptionalList(root, "warnings")?.Items ?? [])
             .Select(item => keys.As<SpecScalar>(item, "warnings", "a list of texts")?.Text ?? "");
@@ -78,7 +87,11 @@ public sealed record InstanceFile(
         var source = root.TryGet("limits", out _) ? null : keys.OptionalText(root, "description");
         var description = (source + omitted).Trim();
         var text = CampaignOverrides.ToYaml(definition).ReplaceLineEndings("\n");
-        return new InstanceFile(text, set, description, [.. warnings, .. fileWarnings]);
+        return new InstanceFile(text, set, description, [.. warnings, .. fileWarnings])
+        {
+            Venues = venues,
+            OmittedSlots = slots,
+        };
     }
 
     /// <summary>Accepts a book that is underwater unless the file forbids that. Rejecting it would leave monitors

@@ -22,26 +22,25 @@ public sealed class InstanceReferences
     /// <summary>The top-level key under which a stored campaign records where its snapshots come from.</summary>
     internal const string SnapshotsKey = "snapshots";
 
-    private const string Code = "FROM";
+    internal const string Code = "FROM";
+
+    /// <summary>The format of a time in UTC that loses no digit.</summary>
+    internal const string ExactTimeFormat = "yyyy-MM-ddTHH:mm:ss.FFFFFFFK";
 
     private static readonly string[] Keys = [FromKey, VersionKey, AsOfKey];
-    private static readonly string[] TimeFormats = ["yyyy-MM-ddTHH:mmK", "yyyy-MM-ddTHH:mm:ssK"];
+    private static readonly string[] TimeFormats = ["yyyy-MM-ddTHH:mmK", ExactTimeFormat];
 
-    private readonly Dictionary<InstanceReference, ResolvedInstance> _resolved = [];
-    private readonly Dictionary<InstanceReference, string> _errors = [];
+    private readonly ComponentCatalog _catalog;
     private readonly List<RegisteredCaps> _caps = [];
 
-    /// <summary>The message for a limit that the references exceed together, or null.</summary>
-    private string? _limitError;
+    private FetchedSnapshots _snapshots = new();
 
     /// <summary>The names of the instances that have a reference.</summary>
     private string[] _instances = [];
 
     private List<Table> _tables = [];
 
-    internal InstanceReferences()
-    {
-    }
+    internal InstanceReferences(ComponentCatalog catalog) => _catalog = catalog;
 
     /// <summary>Returns the distinct valid references in a campaign's text, or none if it is malformed.</summary>
     public static IReadOnlyList<InstanceReference> Find(string text) =>
@@ -59,10 +58,10 @@ public sealed class InstanceReferences
             return new CampaignText(text, TableSet.Empty);
         }
 
-        var references = new InstanceReferences();
+        var references = new InstanceReferences(catalog);
         await references.FetchAsync(root, source);
         if (references.Merge(root, problems) is not { } combined
-            || references.Fit(combined, catalog, problems) is not { } merged)
+            || references.Fit(combined, problems) is not { } merged)
         {
             return null;
         }
@@ -79,6 +78,27 @@ public sealed class InstanceReferences
         }
     }
 
+    /// <summary>Writes the venues of registered routers into a campaign's text, as references.</summary>
+    /// <returns>The text, which is unchanged without such a router, or null after reporting a problem.</returns>
+    public static async Task<string?> AddVenuesAsync(
+        string text, IInstanceSource source, ComponentCatalog catalog, DiagnosticBag problems)
+    {
+        if (Parse(text, new DiagnosticBag()) is not { } root)
+        {
+            return text;
+        }
+
+        var references = new InstanceReferences(catalog);
+        await references.FetchAsync(root, source);
+        var complete = RouterVenues.Add(root, references._snapshots, catalog, problems);
+        if (problems.HasErrors)
+        {
+            return null;
+        }
+
+        return complete == root ? text : CampaignAdjustments.Rewrite(text, complete);
+    }
+
     /// <summary>Returns whether a campaign has an instance with a reference, which may be invalid.</summary>
     internal static bool IsUsedBy(SpecMap root) => FindEntries(root).Any();
 
@@ -92,7 +112,8 @@ public sealed class InstanceReferences
 
     /// <summary>
     /// Turns the instances for which an override such as <c>bridge.from=wormhole</c> names a snapshot into references.
-    /// They keep only their slots, because any parameter would take precedence over the snapshot's.
+    /// They keep only their slots, because any parameter would take precedence over the snapshot's. So would the
+    /// venues of a router, which stay only if an override sets them.
     /// </summary>
     internal static SpecMap ReplaceDefinitions(SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog)
     {
@@ -109,6 +130,11 @@ public sealed class InstanceReferences
             }
 
             var slots = InstanceDefinition.GetSlotKeys(kind);
+            if (RouterVenues.IsRouter(kind) && !overrides.Any(setting => Sets(setting, entry.Key, RouterVenues.Slot)))
+            {
+                slots.Remove(RouterVenues.Slot);
+            }
+
             var reference = instance.CopyUnder(null, instance.Path);
             reference.Append(new SpecEntry(FromKey, entry.Line, entry.Column, name));
             instance.Entries.Where(own => slots.Contains(own.Key)).ToList().ForEach(reference.Append);
@@ -126,49 +152,43 @@ public sealed class InstanceReferences
     }
 
     /// <summary>Reports each reference, for a caller that has no registry. Returns whether there is any.</summary>
-    internal static bool Reject(SpecMap root, DiagnosticBag problems) =>
-        new InstanceReferences().Merge(root, problems) is null;
+    internal static bool Reject(SpecMap root, ComponentCatalog catalog, DiagnosticBag problems) =>
+        new InstanceReferences(catalog).Merge(root, problems) is null;
+
+    /// <summary>Returns the instances that are references.</summary>
+    internal static IEnumerable<SpecEntry> FindEntries(SpecMap root) =>
+        (IncludedFiles.FindInstances(root)?.Entries ?? []).Where(e => e.Value is SpecMap map && IsReference(map));
+
+    /// <summary>Reads a reference. Returns null after reporting a problem.</summary>
+    internal static InstanceReference? Read(SpecMap instance, DiagnosticBag problems)
+    {
+        var errorsBefore = problems.Count;
+        var keys = new KeyReader(problems);
+        var name = keys.Text(instance, FromKey);
+        var version = (int)keys.Integer(instance, VersionKey, min: 1, int.MaxValue, defaultValue: 0);
+        var asOf = instance.TryGet(AsOfKey, out _) ? ReadTime(keys.Text(instance, AsOfKey), problems) : null;
+        if (version > 0 && asOf is not null)
+        {
+            problems.Add(instance, Code, $"give {VersionKey} or {AsOfKey}, but not both");
+        }
+
+        int? fixedVersion = version > 0 ? version : null;
+        var isValid = name is not null && problems.Count == errorsBefore;
+        return isValid ? new InstanceReference(name!.Text, fixedVersion, asOf) : null;
+    }
 
     /// <summary>Reads the snapshots that a campaign refers to, for a later <see cref="Merge"/>.</summary>
     internal async Task FetchAsync(SpecMap root, IInstanceSource source)
     {
-        _resolved.Clear();
-        _errors.Clear();
-        _limitError = null;
+        _snapshots = new FetchedSnapshots();
+        await _snapshots.FetchAsync(Find(root), source);
+        root = RouterVenues.Add(root, _snapshots, _catalog, new DiagnosticBag());
+        await _snapshots.FetchAsync(Find(root), source);
         _instances = [.. FindEntries(root).Select(entry => entry.Key)];
-        var references = Find(root);
-        if (references.Length > MaxReferences)
-        {
-            _limitError = $"the campaign has {references.Length} different references to registered instances; "
-                + $"use at most {MaxReferences}";
-            return;
-        }
-
-        var tables = TableSet.Empty;
-        foreach (var reference in references)
-        {
-            try
-            {
-                // The set keeps the first copy of each table and checks the total size.
-                var snapshot = await source.ResolveAsync(reference);
-                tables = new TableSet(tables.All.Concat(snapshot.Tables.All));
-                var shared = snapshot.Tables.All.Select(table => tables.Find(table.Hash)!);
-                _resolved[reference] = snapshot with { Tables = new TableSet(shared) };
-            }
-            catch (TableException e)
-            {
-                _limitError = e.Message;
-                return;
-            }
-            catch (UnresolvedInstanceException e)
-            {
-                _errors[reference] = e.Message;
-            }
-        }
     }
 
     /// <summary>Adjusts a merged campaign to its snapshots. Returns null after reporting a problem.</summary>
-    internal SpecMap? Fit(SpecMap merged, ComponentCatalog catalog, DiagnosticBag problems)
+    internal SpecMap? Fit(SpecMap merged, DiagnosticBag problems)
     {
         if (_instances.Length == 0)
         {
@@ -177,10 +197,9 @@ public sealed class InstanceReferences
 
         try
         {
-            var tables = _resolved.Values.SelectMany(item => item.Tables.All);
-            var tree = new ScenarioTree(merged, catalog);
+            var tree = new ScenarioTree(merged, _catalog);
             _caps.ForEach(caps => caps.KeepUnfilled(tree));
-            var fit = new SnapshotFit(tree, _instances, tables);
+            var fit = new SnapshotFit(tree, _instances, _snapshots.Tables.All);
             _tables = fit.Tables;
             return fit.Apply(problems);
         }
@@ -201,14 +220,20 @@ public sealed class InstanceReferences
     /// <summary>Returns the campaign with its snapshots merged in, or null after reporting a problem.</summary>
     internal SpecMap? Merge(SpecMap root, DiagnosticBag problems)
     {
-        if (_limitError is not null)
+        if (_snapshots.LimitError is { } limitError)
         {
-            problems.Add(root, Code, _limitError);
+            problems.Add(root, Code, limitError);
+            return null;
+        }
+
+        var errorsBefore = problems.Count;
+        root = RouterVenues.Add(root, _snapshots, _catalog, problems);
+        if (problems.Count > errorsBefore)
+        {
             return null;
         }
 
         _caps.Clear();
-        var errorsBefore = problems.Count;
         var origins = new List<string>();
         var warnings = new List<string>();
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
@@ -262,28 +287,8 @@ public sealed class InstanceReferences
             ? SharedSettings.Expand(root, problems)
             : null;
 
-    private static IEnumerable<SpecEntry> FindEntries(SpecMap root) =>
-        (IncludedFiles.FindInstances(root)?.Entries ?? []).Where(e => e.Value is SpecMap map && IsReference(map));
-
     private static InstanceReference[] Find(SpecMap root) =>
         [.. FindEntries(root).Select(e => Read((SpecMap)e.Value, new())).OfType<InstanceReference>().Distinct()];
-
-    private static InstanceReference? Read(SpecMap instance, DiagnosticBag problems)
-    {
-        var errorsBefore = problems.Count;
-        var keys = new KeyReader(problems);
-        var name = keys.Text(instance, FromKey);
-        var version = (int)keys.Integer(instance, VersionKey, min: 1, int.MaxValue, defaultValue: 0);
-        var asOf = instance.TryGet(AsOfKey, out _) ? ReadTime(keys.Text(instance, AsOfKey), problems) : null;
-        if (version > 0 && asOf is not null)
-        {
-            problems.Add(instance, Code, $"give {VersionKey} or {AsOfKey}, but not both");
-        }
-
-        int? fixedVersion = version > 0 ? version : null;
-        var isValid = name is not null && problems.Count == errorsBefore;
-        return isValid ? new InstanceReference(name!.Text, fixedVersion, asOf) : null;
-    }
 
     /// <summary>Reads a time in UTC. A date stands for the end of that day.</summary>
     private static DateTimeOffset? ReadTime(SpecScalar? value, DiagnosticBag problems)
@@ -349,10 +354,11 @@ public sealed class InstanceReferences
             return null;
         }
 
-        if (!_resolved.TryGetValue(reference, out var snapshot))
+        var snapshot = _snapshots.Find(reference);
+        if (snapshot is null)
         {
             instance.TryGet(FromKey, out var name);
-            problems.Add(name!, Code, _errors.GetValueOrDefault(reference)
+            problems.Add(name!, Code, _snapshots.FindError(reference)
                 ?? $"{Diagnostic.Quote(reference.Name)} names a registered instance, but no registry is available "
                 + "here; if it is registered, use --cluster or the folder of that registry, and otherwise register it "
                 + "with 'scenariogrid instance push'");

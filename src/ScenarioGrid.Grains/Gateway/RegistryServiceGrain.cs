@@ -34,6 +34,9 @@ internal sealed class RegistryServiceGrain(IRegistryService service) : Grain, IR
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller) =>
         service.GetAnswersAsync(instance, version, caller);
 
+    public Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller) =>
+        service.GetSplitAsync(instance, sale, caller);
+
     public Task<SystemExposure> GetExposureAsync(string subject, Caller caller) =>
         service.GetExposureAsync(subject, caller);
 

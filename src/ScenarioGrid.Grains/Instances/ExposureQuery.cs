@@ -45,7 +45,8 @@ internal static class ExposureQuery
             .Select(row => $"{row.Instance.Name} has {row.Stake.Asset}, which is not counted as {asset}.");
         var warnings = instances.Where(instance => instance.Assets.Any(stake => matching.Contains(stake.Asset)))
             .SelectMany(instance => instance.Warnings, (instance, text) => $"{instance.Status.Name}: {text}");
-        var unknown = instances.Where(instance => instance.Assets.Length == 0).Select(instance => instance.Status.Name);
+        var unknown = instances.Where(instance => instance is { Assets: [], Status.Venues: null })
+            .Select(instance => instance.Status.Name);
         return new SystemExposure(asset, [.. exposed], [.. unknown], [.. similar, .. warnings]);
     }
 }

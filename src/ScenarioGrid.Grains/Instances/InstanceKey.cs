@@ -16,7 +16,7 @@ internal sealed partial record InstanceKey(string Owner, string Name)
     public static InstanceKey Parse(string text, Caller caller)
     {
         var key = Split(text ?? "", caller.Name);
-        SnapshotRules.Require(NamePattern().IsMatch(key.Name) && OwnerPattern().IsMatch(key.Owner),
+        SnapshotRules.Require(SnapshotRules.IsName(key.Name) && OwnerPattern().IsMatch(key.Owner),
             $"{Diagnostic.Quote(text ?? "")} is not the name of an instance; use at most 64 lower-case letters, digits "
             + "and '-', not starting with '-'");
         return key.RequireVisible(caller);
@@ -42,9 +42,6 @@ internal sealed partial record InstanceKey(string Owner, string Name)
 
     private static InstanceKey Split(string text, string defaultOwner) =>
         text.Split(':', 2) is [var owner, var name] ? new(owner, name) : new(defaultOwner, text);
-
-    [GeneratedRegex(@"\A[a-z0-9][a-z0-9-]{0,63}\z")]
-    private static partial Regex NamePattern();
 
     [GeneratedRegex(@"\A[A-Za-z0-9._-]{1,64}\z")]
     private static partial Regex OwnerPattern();

@@ -34,6 +34,10 @@ internal sealed record InstanceState
     /// <summary>The chain and the assets of the latest version, or null if there is none.</summary>
     [Id(6)]
     public InstanceLinks? Links { get; init; }
+
+    /// <summary>The venues of the latest version of a router, or null.</summary>
+    [Id(7)]
+    public string[]? Venues { get; init; }
 }
 
 /// <summary>One version of an instance.</summary>

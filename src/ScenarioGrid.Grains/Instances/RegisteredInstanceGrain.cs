@@ -36,15 +36,15 @@ internal abstract partial class RegisteredInstanceGrain(
     /// <summary>The time from which the reminder fires, or null if this activation has not set it.</summary>
     private DateTimeOffset? _reminderTime;
 
-    private StoredValue<InstanceState> Stored => field ??= new(storage);
+    protected InstanceKey Key => InstanceKey.FromGrain(this);
 
-    private InstanceKey Key => InstanceKey.FromGrain(this);
+    protected DateTimeOffset Now => context.Time.GetUtcNow();
+
+    private StoredValue<InstanceState> Stored => field ??= new(storage);
 
     private InstanceTables Tables => new(GrainFactory, Key);
 
     private IInstanceIndexGrain Index => GrainFactory.GetGrain<IInstanceIndexGrain>(Key.Owner);
-
-    private DateTimeOffset Now => context.Time.GetUtcNow();
 
     public Task<PushResponse> PushAsync(SnapshotContent content, CancellationToken stop = default) =>
         LockAsync(state => StoreAsync(state, content, stop));
@@ -165,6 +165,14 @@ internal abstract partial class RegisteredInstanceGrain(
         return (await ReadBodyAsync(version)).Answers with { Version = version.Summary.Version };
     }
 
+    /// <summary>Reads a version with its tables.</summary>
+    protected async Task<InstanceSpec> BindAsync(int version)
+    {
+        var content = (await GetSnapshotAsync(new SnapshotSelector(version))).Content;
+        var tables = await Tables.ReadAsync(TableReferences.Find(content.Definition));
+        return await Task.Run(() => SnapshotRules.Bind(content, tables, context.Catalog));
+    }
+
     private async Task<T> LockAsync<T>(Func<InstanceState, Task<T>> change)
     {
         await _lock.WaitAsync();
@@ -197,6 +205,7 @@ internal abstract partial class RegisteredInstanceGrain(
             Key.Name, Key.Owner, category, state.Kind!, latest, state.Versions.Length, bytes, refresh, monitors)
         {
             Chain = state.Links?.Chain,
+            Venues = state.Venues,
         };
     }
 
@@ -212,6 +221,8 @@ internal abstract partial class RegisteredInstanceGrain(
         // A time from a clock that is ahead would make the next snapshot seem older than this one.
         content = content.DataTime > Now ? content with { DataTime = Now } : content;
         content = state.Links?.Complete(content, Key.Name) ?? content;
+        content = content with { Venues = content.Venues ?? state.Venues };
+        SnapshotRules.Require(content.Venues?.Contains(Key.Name) != true, $"{Key.Name} cannot be its own venue");
         var hash = SnapshotRules.ComputeHash(content);
         var repeated = VersionHistory.FindRepeated(state, content, hash, Key.Name);
         state = repeated is null
@@ -244,7 +255,8 @@ internal abstract partial class RegisteredInstanceGrain(
         var summary = new SnapshotSummary(
             number, hash, time, content.Block, time, content.Block, Now, sizes.Values.Sum(size => (long)size));
         StoredVersion[] versions = [.. remaining, new(summary, body.Hash, sizes)];
-        return state with { LastVersion = number, Versions = versions, Links = InstanceLinks.From(content) };
+        var links = InstanceLinks.From(content);
+        return state with { LastVersion = number, Versions = versions, Links = links, Venues = content.Venues };
     }
 
     private Table CreateBody(SnapshotContent content, TableSet tables)

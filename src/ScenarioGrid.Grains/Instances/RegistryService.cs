@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
 using ScenarioGrid.Kernel.Components;
 
@@ -12,6 +13,9 @@ namespace ScenarioGrid.Grains.Instances;
 internal sealed class RegistryService(IGrainFactory grains, RegistryContext context) : IRegistryService
 {
     private const int CallsAtOnce = 64;
+    private const double MaxSale = 1e12;
+
+    private static readonly double[] DefaultSales = [1e4, 1e5, 1e6, 1e7, 1e8];
 
     public async Task<int> WriteInstanceTableAsync(string instance, TableChunk chunk, Caller caller)
     {
@@ -92,6 +96,17 @@ internal sealed class RegistryService(IGrainFactory grains, RegistryContext cont
             InstanceCategory.Bridge => grains.GetGrain<IBridgeGrain>(key.ToString()).GetSecurityAsync(version),
             _ => grains.GetGrain<IProtocolGrain>(key.ToString()).GetExposureAsync(version),
         });
+    }
+
+    public async Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller)
+    {
+        SnapshotRules.Require(sale is null or (>= 1 and <= MaxSale), "the sale must be from 1 to 1000B USD");
+        var status = await GetInstanceAsync(instance, caller);
+        SnapshotRules.Require(status.Venues is not null,
+            $"{status.Name} is not a router with venues, so it splits no sale; name a router");
+        SnapshotRules.Require(status.Category == InstanceCategory.Venue,
+            $"{status.Name} was registered as a protocol, so it splits no sale; remove it, and push it again");
+        return await grains.GetGrain<IVenueGrain>(status.Id).SplitAsync(sale is { } size ? [size] : DefaultSales);
     }
 
     public async Task<SnapshotDiff> DiffSnapshotsAsync(string instance, int? from, int? to, Caller caller) =>
@@ -183,8 +198,11 @@ internal sealed class RegistryService(IGrainFactory grains, RegistryContext cont
     {
         var category = SnapshotRules.GetCategory(kind);
         var entry = await grains.GetGrain<IInstanceIndexGrain>(key.Owner).FindAsync(key.Name);
-        return entry is null || entry.Category == category
-            ? GetGrain(key, category)
+
+        // Release 0.1.0 stored routers as protocols, and their history stays in that grain.
+        var isStoredRouter = entry?.Category == InstanceCategory.Protocol && RouterVenues.IsRouter(kind);
+        return entry is null || entry.Category == category || isStoredRouter
+            ? GetGrain(key, entry?.Category ?? category)
             : throw VersionHistory.Conflict(
                 $"{key.Name} is not {kind.NameWithArticle}; remove it first, or use another name");
     }

@@ -28,6 +28,7 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
     public async Task<(Campaign Campaign, MonitorInput[] Inputs)> BindAsync(
         string text, TableSet tables, MonitorInput[] inputs, Caller owner, bool needsSweep = true)
     {
+        text = await AddVenuesAsync(text, inputs, owner);
         var references = InstanceReferences.Find(text);
         var versions = references.Zip(inputs).ToDictionary(pair => pair.First, pair => (int)pair.Second.Version);
         var source = new PinnedSource(new RegistrySource(registry, owner), versions);
@@ -50,11 +51,11 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         }
 
         Require(campaign is not null, problems.ToString());
-        Require(references.Any(reference => !IsFixed(reference)),
+        Require(references.Any(reference => !reference.IsFixed),
             "the campaign follows no registered instance, so its result would never change; write at least one "
             + "instance as {from: NAME}, without a version or a date");
         Check(campaign);
-        var followed = references.Zip(source.Registry.Snapshots).Where(pair => !IsFixed(pair.First))
+        var followed = references.Zip(source.Registry.Snapshots).Where(pair => !pair.First.IsFixed)
             .ToDictionary(pair => pair.First.Name, pair => pair.Second.Content.Definition);
         var overrides = SnapshotOverrides.Find(text, campaign, followed);
 
@@ -69,9 +70,15 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
             $"the campaign sets {string.Join(", ", overrides)}, which a followed snapshot supplies, so the monitor "
             + "would miss a change on the chain; leave it out of the instance and of 'current' (write 'current: {}')");
         var used = references.Zip(source.Registry.Snapshots, (reference, snapshot) =>
-            RegistryInputs.ToInput(snapshot.Instance, snapshot.Summary, IsFixed(reference)));
+            RegistryInputs.ToInput(snapshot.Instance, snapshot.Summary, reference.IsFixed));
         return (Edit(() => campaign.WithoutProposal().WithTodaysLoans()), [.. used]);
     }
+
+    /// <summary>Returns the references of a monitor, with the venues that its routers have in some snapshots.</summary>
+    /// <exception cref="GridException">INVALID: a venue is not registered.</exception>
+    public async Task<IReadOnlyList<InstanceReference>> ListReferencesAsync(
+        MonitorRecord monitor, MonitorInput[] inputs) =>
+        InstanceReferences.Find(await AddVenuesAsync(monitor.Definition.Text, inputs, monitor.GetCaller()));
 
     /// <summary>Returns the campaign with only its current configuration, which keeps its stress cases, attacks, time
     /// grid and random numbers.</summary>
@@ -112,9 +119,6 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         }
     }
 
-    private static bool IsFixed(InstanceReference reference) =>
-        reference.Version is not null || reference.AsOf is not null;
-
     private static void Check(Campaign campaign)
     {
         Require(campaign.Limits.Count > 0, "the campaign has no limits, so it can neither pass nor fail; add 'limits'");
@@ -124,6 +128,16 @@ internal sealed class MonitorCampaigns(IRegistryService registry, ComponentCatal
         Require(campaign.Current is not null || !HasSweep(campaign),
             "the campaign varies settings but does not include the current configuration, which is the one that a "
             + "monitor evaluates; add 'current: {}' to use the values of the scenario and its snapshots");
+    }
+
+    private async Task<string> AddVenuesAsync(string text, MonitorInput[] inputs, Caller owner)
+    {
+        var versions = inputs.Where(input => !input.IsFixed).DistinctBy(input => input.Instance)
+            .ToDictionary(input => new InstanceReference(input.Instance), input => (int)input.Version);
+        var source = new PinnedSource(new RegistrySource(registry, owner) { SkipsTables = true }, versions);
+        var problems = new DiagnosticBag();
+        return await InstanceReferences.AddVenuesAsync(text, source, catalog, problems)
+            ?? throw new GridException(GridErrorCode.Invalid, problems.ToString());
     }
 
     private Campaign? Read(CampaignText resolved, TableSet ownTables, DiagnosticBag problems)

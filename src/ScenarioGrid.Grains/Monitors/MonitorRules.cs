@@ -48,8 +48,10 @@ internal static class MonitorRules
             return monitor;
         }
 
+        // The positions of the inputs change with the venues of a router.
+        var newest = observed.Inputs.ToLookup(input => (input.Instance, input.Version, input.IsFixed));
         MonitorInput[] Renew(MonitorInput[] inputs) =>
-            [.. inputs.Zip(observed.Inputs, (old, newest) => old.Version == newest.Version ? newest : old)];
+            Array.ConvertAll(inputs, old => newest[(old.Instance, old.Version, old.IsFixed)].FirstOrDefault(old));
         return monitor with
         {
             Observed = observed,

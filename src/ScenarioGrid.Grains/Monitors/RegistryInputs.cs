@@ -1,12 +1,14 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Instances;
 using ScenarioGrid.Grains.Snapshots;
 
 namespace ScenarioGrid.Grains.Monitors;
 
 /// <summary>The inputs of monitors, read from the registry on behalf of their owners.</summary>
-internal sealed class RegistryInputs(RegistryService registry, IGrainFactory grains, TimeProvider time) : IMonitorInputs
+internal sealed class RegistryInputs(
+    RegistryService registry, MonitorCampaigns campaigns, IGrainFactory grains, TimeProvider time) : IMonitorInputs
 {
     /// <summary>A refresh is overdue after this many intervals and <see cref="ImportAllowance"/> without a success.
     /// </summary>
@@ -42,11 +44,21 @@ internal sealed class RegistryInputs(RegistryService registry, IGrainFactory gra
 
     public async Task<Observation> ObserveAsync(MonitorRecord monitor)
     {
-        var readings = await Task.WhenAll(monitor.Observed.Inputs.Select(input => ObserveAsync(monitor, input)));
-        return new Observation(
-            [.. readings.SelectMany(reading => reading.Inputs)],
-            readings.Select(reading => reading.RefreshError).FirstOrDefault(error => error is not null),
-            readings.Select(reading => reading.Missing).FirstOrDefault(missing => missing is not null));
+        var known = monitor.Observed.Inputs;
+        var observed = await ObserveAsync(monitor, known);
+        var changed = observed.Inputs.Where((input, index) => input.Version != known[index].Version).ToList();
+        var statuses = await Task.WhenAll(changed.Select(input => FindAsync(monitor, input.Instance)));
+        try
+        {
+            return statuses.Any(status => status?.Venues is not null)
+                ? await FollowVenuesAsync(monitor, observed.Inputs)
+                : observed;
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Invalid)
+        {
+            // The router's version stays unread, so the next observation looks for its venues again.
+            return new Observation(known, Missing: MonitorRules.Shorten(e.Message));
+        }
     }
 
     public async Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to)
@@ -82,18 +94,50 @@ internal sealed class RegistryInputs(RegistryService registry, IGrainFactory gra
     private static IEnumerable<string> ListInstances(MonitorRecord monitor) =>
         monitor.Observed.Inputs.Select(input => input.Instance).Distinct();
 
-    private async Task<Observation> ObserveAsync(MonitorRecord monitor, MonitorInput known)
+    /// <summary>Observes the venues that a router's new version names, and moves the subscriptions to them.</summary>
+    private async Task<Observation> FollowVenuesAsync(MonitorRecord monitor, MonitorInput[] inputs)
     {
-        InstanceStatus? status = null;
+        var fixedInputs = new Queue<MonitorInput>(inputs.Where(input => input.IsFixed));
+        MonitorInput Match(InstanceReference reference) => reference.IsFixed
+            ? fixedInputs.Dequeue()
+            : new MonitorInput(reference.Name.Split(':')[^1], 0, null, DateTimeOffset.UnixEpoch, IsFixed: false);
+        var references = await campaigns.ListReferencesAsync(monitor, inputs);
+        var latest = await ObserveAsync(monitor, [.. references.Select(Match)]);
+
+        // The list belongs to the versions that were read first, even if a router has changed again since.
+        MonitorInput Keep(MonitorInput input) =>
+            input.IsFixed ? input : Array.Find(inputs, old => !old.IsFixed && old.Instance == input.Instance) ?? input;
+        var observed = latest with { Inputs = Array.ConvertAll(latest.Inputs, Keep) };
+        var dropped = inputs.ExceptBy(observed.Inputs.Select(input => input.Instance), input => input.Instance);
+        await SubscribeAsync(monitor with { Observed = observed });
+        await UnsubscribeAsync(monitor with { Observed = new Observation([.. dropped]) });
+        return observed;
+    }
+
+    private async Task<InstanceStatus?> FindAsync(MonitorRecord monitor, string instance)
+    {
         try
         {
-            status = await registry.GetInstanceAsync(known.Instance, monitor.GetCaller());
+            return await registry.GetInstanceAsync(instance, monitor.GetCaller());
         }
         catch (GridException e) when (e.Code == GridErrorCode.UnknownInstance)
         {
-            // An instance that does not exist is reported like one without a snapshot.
+            return null;
         }
+    }
 
+    private async Task<Observation> ObserveAsync(MonitorRecord monitor, MonitorInput[] inputs)
+    {
+        var readings = await Task.WhenAll(inputs.Select(input => ObserveAsync(monitor, input)));
+        return new Observation(
+            [.. readings.SelectMany(reading => reading.Inputs)],
+            readings.Select(reading => reading.RefreshError).FirstOrDefault(error => error is not null),
+            readings.Select(reading => reading.Missing).FirstOrDefault(missing => missing is not null));
+    }
+
+    private async Task<Observation> ObserveAsync(MonitorRecord monitor, MonitorInput known)
+    {
+        var status = await FindAsync(monitor, known.Instance);
         if (status?.Latest is not { } latest)
         {
             return new Observation([known], Missing: $"the registry has no snapshot of {known.Instance} any more");

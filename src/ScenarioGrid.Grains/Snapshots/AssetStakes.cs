@@ -20,7 +20,8 @@ internal static class AssetStakes
             return FromBook(book);
         }
 
-        if (content.Asset is not { } asset)
+        // A router holds nothing, and its venues answer for themselves.
+        if (content.Asset is not { } asset || content.Venues is not null)
         {
             return [];
         }

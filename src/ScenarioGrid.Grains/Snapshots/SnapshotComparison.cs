@@ -50,11 +50,22 @@ internal static class SnapshotComparison
 
     private static ParameterChange[] CompareParameters(SnapshotContent first, SnapshotContent second)
     {
-        var before = InstanceDefinition.Flatten(first.Definition);
-        var after = InstanceDefinition.Flatten(second.Definition);
+        var before = ListValues(first);
+        var after = ListValues(second);
         var changes = after.Keys.Union(before.Keys)
             .Select(name => new ParameterChange(name, before.GetValueOrDefault(name), after.GetValueOrDefault(name)));
         return [.. changes.Where(change => change.From != change.To)];
+    }
+
+    private static OrderedDictionary<string, string> ListValues(SnapshotContent content)
+    {
+        var values = InstanceDefinition.Flatten(content.Definition);
+        if (content.Venues is { } venues)
+        {
+            values[RouterVenues.Slot] = $"[{string.Join(", ", venues)}]";
+        }
+
+        return values;
     }
 
     private static FigureChange[] CompareFigures(InstanceFigure[] before, InstanceFigure[] after)

@@ -20,6 +20,7 @@ internal static partial class SnapshotRules
     private const int MaxWarnings = 100;
     private const int MaxWarningLength = 2000;
     private const int MaxNoteBytes = 60 * 1024;
+    private const int MaxVenues = 32;
 
     /// <summary>The time by which the clock of a chain or a client may be ahead of the silo's.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromMinutes(15);
@@ -41,6 +42,11 @@ internal static partial class SnapshotRules
         var kind = InstanceDefinition.ReadKind(content.Definition, catalog, problems)
             ?? throw Invalid(problems.ToString());
         InstanceLinks.Check(content, GetCategory(kind));
+        if (content.Venues is { } venues)
+        {
+            CheckVenues(venues, kind);
+        }
+
         return kind;
     }
 
@@ -59,6 +65,7 @@ internal static partial class SnapshotRules
         var addresses = content.Addresses?.OrderBy(token => token.Key, StringComparer.Ordinal).ToArray();
         object?[] parts =
             [CanonicalText.From(content.Definition), content.Warnings ?? [], InstanceLinks.From(content), addresses];
+        parts = [.. parts, .. content.Venues ?? []];
         return Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(parts)));
     }
 
@@ -66,6 +73,7 @@ internal static partial class SnapshotRules
     public static InstanceCategory GetCategory(ComponentKind kind) => kind.Family switch
     {
         Family.Venues or Family.Routes => InstanceCategory.Venue,
+        Family.Balancers when RouterVenues.IsRouter(kind) => InstanceCategory.Venue,
         Family.Bridges => InstanceCategory.Bridge,
         Family.Governance when kind.IndexOf("signers") >= 0 => InstanceCategory.Bridge,
         _ => InstanceCategory.Protocol,
@@ -84,6 +92,21 @@ internal static partial class SnapshotRules
 
     public static GridException Invalid(string problem) => new(GridErrorCode.Invalid, problem);
 
+    /// <summary>Returns true if a text can be the name of a registered instance.</summary>
+    public static bool IsName(string? text) => text is not null && NamePattern().IsMatch(text);
+
+    private static void CheckVenues(string[] venues, ComponentKind kind)
+    {
+        Require(RouterVenues.IsRouter(kind), $"{kind.NameWithArticle} is no router, so its snapshot has no venues");
+        Require(venues.Length is > 0 and <= MaxVenues, $"a registered router has 1 to {MaxVenues} venues");
+        foreach (var (index, venue) in venues.Index())
+        {
+            Require(IsName(venue), $"the venue {Diagnostic.Quote(venue ?? "")} cannot be a registered instance; list "
+                + "the venues by the names under which you push them");
+            Require(Array.IndexOf(venues, venue) == index, $"the router lists {venue} twice; remove one");
+        }
+    }
+
     private static bool IsValid(SnapshotBlock block) =>
         block is { ChainId: > 0, Number: >= 0, Hash: not null } && BlockHash().IsMatch(block.Hash);
 
@@ -97,6 +120,9 @@ internal static partial class SnapshotRules
         Require(!text.Any(c => char.IsControl(c) && c is not ('\n' or '\t')) && SpecText.IndexOfControl(text) < 0,
             "the description or a warning contains a control character");
     }
+
+    [GeneratedRegex(@"\A[a-z0-9][a-z0-9-]{0,63}\z")]
+    private static partial Regex NamePattern();
 
     [GeneratedRegex(@"\A0x[0-9a-fA-F]{64}\z")]
     private static partial Regex BlockHash();

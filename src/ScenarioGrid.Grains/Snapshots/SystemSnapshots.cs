@@ -15,15 +15,27 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
     private readonly List<SystemMember> _members = [];
     private readonly List<(string Name, SnapshotContent Content)> _imported = [];
     private readonly List<string> _errors = [];
+    private readonly HashSet<string> _registered = [];
 
     /// <summary>The tables that <see cref="FormatImported"/> refers to.</summary>
     public TableSet ImportedTables { get; private set; } = TableSet.Empty;
 
     /// <summary>Adds the latest snapshot of a registered instance, which the campaign then follows.</summary>
+    /// <remarks>A router brings its venues.</remarks>
     /// <exception cref="GridException">The snapshot cannot be read.</exception>
     public async Task AddRegisteredAsync(IRegistryService registry, string name, Caller caller)
     {
+        if (!_registered.Add(name))
+        {
+            return;
+        }
+
         var snapshot = await registry.GetSnapshotAsync(name, SnapshotSelector.Latest, caller);
+        foreach (var venue in RegistrySource.ListVenues(name, snapshot.Content))
+        {
+            await AddRegisteredAsync(registry, venue, caller);
+        }
+
         var tables = await SnapshotTransfer.DownloadAsync(registry, name, snapshot.Content, caller);
         _members.Add(Read(snapshot.Instance, new PreparedSnapshot(snapshot.Content, tables), name));
     }
@@ -86,7 +98,8 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
 
     private SystemMember Read(string name, PreparedSnapshot snapshot, string? registeredName)
     {
-        name = InstanceNames.Derive(name, "instance-");
+        static string Derive(string name) => InstanceNames.Derive(name, "instance-");
+        name = Derive(name);
         var instance = SnapshotRules.Bind(snapshot.Content, snapshot.Tables, catalog);
         InstanceLinks.Check(snapshot.Content, SnapshotRules.GetCategory(instance.Kind));
         var links = InstanceLinks.From(snapshot.Content);
@@ -96,8 +109,9 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
             Asset = links.Asset,
             QuoteAsset = links.QuoteAsset,
             Addresses = snapshot.Content.Addresses ?? [],
+            Venues = Array.ConvertAll(snapshot.Content.Venues ?? [], Derive),
         };
-        if (links.Chain is null)
+        if (links.Chain is null && member.Venues.Count == 0)
         {
             _errors.Add($"{name} does not state its chain; push it again with --chain NAME");
         }

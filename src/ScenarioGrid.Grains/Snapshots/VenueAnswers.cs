@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;
 using ScenarioGrid.Kernel.MarketSnapshots;
@@ -20,16 +21,18 @@ internal static class VenueAnswers
     public static InstanceAnswers Compute(InstanceSpec instance)
     {
         var kind = instance.Kind;
-        var required = kind.Ports.Where(port => port is { Kind: LaneKind.Input, Fallback: null });
-        var needsOthers = required.Any(port => port.Route is not { Slots: ["market"] } route
-            || !MarketPorts.Contains(route.Port));
-        if (needsOthers || Ports.Any(port => kind.FindPort(port) is null))
+        if (RouterVenues.IsRouter(kind))
+        {
+            return new InstanceAnswers(0, [], ["A router has no depth of its own. It has that of its venues."]);
+        }
+
+        if (!HasOwnDepth(kind))
         {
             const string Note = "The depth of this kind depends on other instances, so only a campaign gives it.";
             return new InstanceAnswers(0, [.. Figures.FromTables(instance)], [Note]);
         }
 
-        var sales = Sell(instance);
+        var sales = SellLadder(instance);
         string[] notes =
         [
             "The figures are for one immediate sale in a calm market, before arbitrageurs or market makers respond.",
@@ -58,10 +61,47 @@ internal static class VenueAnswers
         return double.IsFinite(taken) ? taken : null;
     }
 
+    /// <summary>Returns the rows of each output, or null if the depth depends on other instances.</summary>
+    /// <remarks>Snapshots of different times have different prices, so each is restated for a token of one dollar.
+    /// </remarks>
+    public static Dictionary<string, double[]>? Quote(InstanceSpec instance)
+    {
+        if (!HasOwnDepth(instance.Kind))
+        {
+            return null;
+        }
+
+        var venue = Start(instance);
+        var spot = venue["spot"].Span[0];
+        var scales = new Dictionary<UnitInfo, double> { [Token.Info] = spot, [UsdPerToken.Info] = 1 / spot };
+        double[] Read(PortInfo port) => [.. Enumerable.Range(0, venue[port.Name].Rows)
+            .Select(row => venue[port.Name].Row(row)[0] * scales.GetValueOrDefault(port.Unit, 1))];
+        var outputs = instance.Kind.Ports.Where(port => port is { Kind: LaneKind.Output, IsList: false });
+        return outputs.ToDictionary(port => port.Name, Read);
+    }
+
+    /// <summary>Executes each sale on its own. Sizes are dollars at the price before the sale.</summary>
+    public static VenueFill[] Sell(InstanceSpec instance, double[] dollars)
+    {
+        var venue = Start(instance);
+        var spot = venue["spot"].Span[0];
+        Array.ConvertAll(dollars, size => size / spot).CopyTo(venue["sell"].Span);
+        venue.Step();
+        VenueFill Read(int path) => new(venue["soldBase"].Span[path] * spot, venue["proceeds"].Span[path]);
+        return [.. Enumerable.Range(0, dollars.Length).Select(Read)];
+    }
+
+    private static bool HasOwnDepth(ComponentKind kind)
+    {
+        var required = kind.Ports.Where(port => port is { Kind: LaneKind.Input, Fallback: null });
+        return required.All(port => port.Route is { Slots: ["market"] } route && MarketPorts.Contains(route.Port))
+            && Ports.All(port => kind.FindPort(port) is not null);
+    }
+
     private static IsolatedComponent Start(InstanceSpec instance) =>
         new(instance, instance.Kind.Data.OfType<PoolTicks>().FirstOrDefault()?.BasePrice ?? 1);
 
-    private static SaleImpact[] Sell(InstanceSpec instance)
+    private static SaleImpact[] SellLadder(InstanceSpec instance)
     {
         var venue = Start(instance);
         var spot = venue["spot"].Span[0];
@@ -73,21 +113,12 @@ internal static class VenueAnswers
             var depth = venue["hasLadder"].Span[0] > 0
                 ? venue["sellDepths"].Row(point)[0]
                 : venue["reserveBase"].Span[0] * (LadderPoints.SellRoots[point] - 1);
-            amounts[point] = depth / (1 - fee);
+            amounts[point] = depth / (1 - fee) * spot;
         }
 
-        amounts.CopyTo(venue["sell"].Span);
-        venue.Step();
-        var sales = new SaleImpact[amounts.Length];
-        for (var point = 0; point < amounts.Length; point++)
-        {
-            var sold = venue["soldBase"].Span[point] * spot;
-            var slippage = sold > 0 ? 1 - venue["proceeds"].Span[point] / sold : 0;
-            var impact = Math.Round(1 - LadderPoints.SellPrices[point], 6);
-            sales[point] = new SaleImpact(amounts[point] * spot, impact, slippage);
-        }
-
-        return sales;
+        return [.. Sell(instance, amounts).Select((fill, point) => new SaleImpact(
+            amounts[point], Math.Round(1 - LadderPoints.SellPrices[point], 6),
+            fill.Sold > 0 ? 1 - fill.Proceeds / fill.Sold : 0))];
     }
 
     private static InstanceFigure Describe(SaleImpact sale) => Figures.Dollars(

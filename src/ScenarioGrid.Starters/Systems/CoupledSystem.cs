@@ -17,10 +17,13 @@ public sealed class CoupledSystem
     /// <summary>The share of a lender's book from which the depth of a market is not guessed (assumed).</summary>
     private const double MaterialShare = 0.01;
 
+    private readonly SystemMember[] _routers;
+
     private CoupledSystem(IReadOnlyList<SystemMember> members, IReadOnlyDictionary<string, string> follows)
     {
-        Members = members;
-        Assets = new SystemAssets(members, follows);
+        _routers = [.. members.Where(member => member.Venues.Count > 0)];
+        Members = [.. members.Except(_routers)];
+        Assets = new SystemAssets(Members, follows);
         string[] bridged = [.. Bridges.Select(GetMarket)];
         Lenders = [.. members.Where(m => m.Book is not null).Select(m => new SystemLender(m, Assets, bridged))];
         Markets = [.. Lenders.SelectMany(lender => lender.Slots).Select(slot => slot.Market).Distinct()];
@@ -63,7 +66,7 @@ public sealed class CoupledSystem
         var system = new CoupledSystem([.. members.OrderBy(member => member.Name, StringComparer.Ordinal)], follows);
         errors.AddRange([.. system.CheckPrices(), .. system.CheckAddresses(), .. system.CheckBridges()]);
         errors.AddRange([.. system.CheckUses(), .. system.CheckQuotes(), .. system.CheckPools()]);
-        errors.AddRange([.. system.Assets.CheckFollows(), .. system.CheckClaims()]);
+        errors.AddRange([.. system.Assets.CheckFollows(), .. system.CheckClaims(), .. system.CheckRouters()]);
         return errors.Count == 0 ? system : null;
     }
 
@@ -75,6 +78,10 @@ public sealed class CoupledSystem
     /// <summary>Returns the venues of a market on one chain, or on all chains.</summary>
     internal List<SystemMember> FindVenues(string market, string? chain = null) =>
         [.. Members.Where(m => m.IsVenue && GetMarket(m) == market && m.Chain == (chain ?? m.Chain))];
+
+    /// <summary>Returns the registered router whose venues are those of a market on a chain, or null.</summary>
+    internal SystemMember? FindRouter(string market, string chain) => Array.Find(
+        _routers, router => router.Venues.ToHashSet().SetEquals(FindVenues(market, chain).Select(venue => venue.Name)));
 
     /// <summary>Returns what the lenders on a chain hold of a market's assets, largest first.</summary>
     /// <remarks>Lenders on one chain share a venue, so each asset has the lowest depth that they state.</remarks>
@@ -118,7 +125,7 @@ public sealed class CoupledSystem
 
     private static string? CheckRole(SystemMember member) => member switch
     {
-        { Book: not null } => null,
+        { Book: not null } or { Venues.Count: > 0 } => null,
         { IsVenue: false, IsBridge: false } => $"{member.Name} is not a lender with a book, a venue or a bridge that "
             + "mints tokens; leave it out, and add it to the campaign by hand",
         { IsBridge: true } when member.HasSlot("stake") => $"a theft from {member.Name} needs an attack on the "
@@ -198,6 +205,11 @@ public sealed class CoupledSystem
             }
         }
     }
+
+    private IEnumerable<string> CheckRouters() =>
+        from router in _routers.Except(Members.Where(m => m.IsVenue).Select(v => FindRouter(GetMarket(v), v.Chain)))
+        select $"{router.Name} must be the only router of all venues of one asset on one chain, as lenders share it; "
+            + "leave it out, or leave out the other venues and routers";
 
     private IEnumerable<string> CheckPools() =>
         from member in Members

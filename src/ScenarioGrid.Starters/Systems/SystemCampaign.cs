@@ -245,7 +245,12 @@ public sealed class SystemCampaign
             yield return FormatVenue(venue, factor);
         }
 
-        if (IsSold(factor, chain))
+        var router = FactorInstances.GetName("router", factor, chain);
+        if (_system.FindRouter(factor.Name, chain) is { } registered)
+        {
+            yield return (registered with { Name = router, Chain = chain }).Format($"market: {Quote(factor.Market)}");
+        }
+        else if (IsSold(factor, chain))
         {
             var names = string.Join(", ", GetVenues(factor, chain));
             if (venues.Count == 0)
@@ -253,8 +258,7 @@ public sealed class SystemCampaign
                 yield return $"{names}: {instances.FormatVenue()}";
             }
 
-            yield return $"{FactorInstances.GetName("router", factor, chain)}: "
-                + $"{{kind: optimal-router, chain: {chain}, venues: [{names}]}}";
+            yield return $"{router}: {{kind: optimal-router, chain: {chain}, venues: [{names}]}}";
         }
     }
 

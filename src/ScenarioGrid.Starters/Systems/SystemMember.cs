@@ -26,6 +26,9 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     /// <summary>The known addresses of its tokens, by symbol.</summary>
     public IReadOnlyDictionary<string, string> Addresses { get; init; } = new Dictionary<string, string>();
 
+    /// <summary>The names of its venues, if it is a router. They give it its chain and its asset.</summary>
+    public IReadOnlyList<string> Venues { get; init; } = [];
+
     internal PositionBook? Book { get; } = FindBook(Instance);
 
     /// <summary>True for a lender that can have an oracle and a router for each price factor.</summary>

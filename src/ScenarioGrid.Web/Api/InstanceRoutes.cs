@@ -35,6 +35,8 @@ internal static class InstanceRoutes
             .WithSummary("Returns the snapshot with a version or at a time, and by default the latest.");
         group.MapGet("{id}/answers", GetAnswersAsync).ProducesErrors(404).WithName("instanceAnswers")
             .WithSummary("Returns the exposure of a protocol, the depth of a venue or the security of a bridge.");
+        group.MapGet("{id}/split", GetSplitAsync).ProducesErrors(400, 404).WithName("routerSplit")
+            .WithSummary("Returns how a router would split a sale of some dollars today, and at what cost.");
         group.MapGet("{id}/diff", DiffAsync).ProducesErrors(404).WithName("diffSnapshots")
             .WithSummary("Compares two versions, by default the latest with the one before it.");
         group.MapGet("{id}/tables/{hash}", DownloadAsync).ProducesErrors(400, 404, 409)
@@ -75,6 +77,10 @@ internal static class InstanceRoutes
     private static Task<Snapshot> GetSnapshotAsync(
         string id, HttpContext http, [FromServices] IRegistryService service, int? version, DateTimeOffset? at) =>
         service.GetSnapshotAsync(id, new SnapshotSelector(version, at), http.Caller()).WaitAsync(http.RequestAborted);
+
+    private static Task<RouterSplit> GetSplitAsync(
+        string id, HttpContext http, [FromServices] IRegistryService service, double? sale) =>
+        service.GetSplitAsync(id, sale, http.Caller()).WaitAsync(http.RequestAborted);
 
     private static Task<InstanceAnswers> GetAnswersAsync(
         string id, HttpContext http, [FromServices] IRegistryService service, int? version) =>

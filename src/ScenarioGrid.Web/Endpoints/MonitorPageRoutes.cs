@@ -24,7 +24,10 @@ internal static class MonitorPageRoutes
         app.MapGet(PageUrls.Monitors + "/{name}", (HttpContext http, string name, long? before) =>
             RespondAsync(http, GetMonitorAsync(http, cache, name, before), http.RequestAborted));
         app.MapGet(PageUrls.Instances + "/{name}", (HttpContext http, string name, int? from, int? to, int? before) =>
-            RespondAsync(http, GetInstanceAsync(http, cache, name, new(from, to, before)), http.RequestAborted));
+        {
+            var choice = new SnapshotChoice(from, to, before) { Sale = http.Request.Query["sale"] };
+            return RespondAsync(http, GetInstanceAsync(http, cache, name, choice), http.RequestAborted);
+        });
     }
 
     /// <summary>
@@ -94,7 +97,12 @@ internal static class MonitorPageRoutes
         var from = choice.From
             ?? (await registry.ListSnapshotsAsync(status.Id, version, caller)).FirstOrDefault()?.Version;
         var diff = from is null ? null : await registry.DiffSnapshotsAsync(status.Id, from, version, caller);
-        return new SnapshotsView(status, choice, snapshot, answers, diff) { Page = page, HasOlder = hasOlder };
+        return new SnapshotsView(status, choice, snapshot, answers, diff)
+        {
+            Page = page,
+            HasOlder = hasOlder,
+            Split = await SplitBlock.ReadAsync(registry, status, choice.Sale, caller),
+        };
     }
 
     private static async Task<MonitorStatus[]> ListMonitorsAsync(HttpContext http) =>

@@ -40,6 +40,9 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
         return Task.FromResult(new Snapshot(instance, summary, content));
     }
 
+    public Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller) =>
+        throw new NotSupportedException();
+
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller)
     {
         InstanceFigure[] figures = [new("debt", "debt", 1.2e9, "1.2B USD"), CreateFigure(version ?? Versions)];

@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Inputs.Positions;
+using ScenarioGrid.Web.Pages.Monitors;
 
 namespace ScenarioGrid.Cli.Commands.Monitoring;
 
@@ -82,10 +83,31 @@ internal static class InstanceCommand
             var outcome = pushed.IsNewVersion ? "stored" : "unchanged";
             shared.Print(parsed, pushed, _ => Terminal.WriteLine(
                 $"{name} {outcome} in {connection.Address}: {InstancePrinter.Describe(pushed.Snapshot)}"));
-            Array.ForEach(snapshot.Content.Warnings ?? [], warning => Terminal.WriteError($"warning: {warning}"));
+            await WarnAsync(name, snapshot, connection);
             return ExitCode.Ok;
         });
         return command;
+    }
+
+    /// <summary>Reports what a pushed snapshot omits, and the venues of a router that are missing.</summary>
+    private static async Task WarnAsync(string name, PreparedSnapshot snapshot, MonitoringConnection connection)
+    {
+        Array.ForEach(snapshot.Content.Warnings ?? [], warning => Terminal.WriteError($"warning: {warning}"));
+        if (snapshot.OmittedSlots.Count > 0)
+        {
+            var slots = string.Join(", ", snapshot.OmittedSlots);
+            Terminal.WriteError($"note: a snapshot stores no connections, so a campaign that uses it sets {slots}");
+        }
+
+        if (snapshot.Content.Venues is not null)
+        {
+            var status = await connection.Registry.GetInstanceAsync(name, connection.Caller);
+            var split = await SplitBlock.ReadAsync(connection.Registry, status, sale: null, connection.Caller);
+            foreach (var venue in (split?.Venues ?? []).Where(venue => venue.Problem is not null))
+            {
+                Terminal.WriteError($"warning: the venue {venue.Name}: {venue.Problem}");
+            }
+        }
     }
 
     private static Option<string?> CreateLink(string name, string value, string description) => new(name)
@@ -124,9 +146,14 @@ internal static class InstanceCommand
             Description = "Version to show (default: the latest)",
             HelpName = "n",
         };
+        var sale = new Option<string?>("--sale")
+        {
+            Description = "Size of the sale that a router splits, such as 2.5M (default: sizes from 10k to 100M)",
+            HelpName = "usd",
+        };
         var command = shared.CreateCommand("show",
-            "Show a protocol's exposure, a venue's depth, or a bridge's attack routes.", Subject);
-        command.Options.Add(version);
+            "Show a protocol's exposure, a venue's depth, a router's split, or a bridge's attack routes.", Subject);
+        CommonOptions.AddTo(command, version, sale);
         command.SetAction(async (parsed, stop) =>
         {
             var name = shared.GetName(parsed);
@@ -141,6 +168,7 @@ internal static class InstanceCommand
                 {
                     Snapshot = await registry.GetSnapshotAsync(name, new SnapshotSelector(number), caller),
                     Answers = await registry.GetAnswersAsync(name, number, caller),
+                    Split = await SplitBlock.ReadAsync(registry, status, parsed.GetValue(sale), caller),
                 };
             }
 

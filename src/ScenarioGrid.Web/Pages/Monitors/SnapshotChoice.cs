@@ -6,6 +6,9 @@ namespace ScenarioGrid.Web.Pages.Monitors;
 /// <param name="Before">The version below which the list starts, or null to start with the latest.</param>
 public sealed record SnapshotChoice(int? From, int? To, int? Before)
 {
+    /// <summary>The size of the sale that a router splits, as the user typed it, or null.</summary>
+    public string? Sale { get; init; }
+
     /// <summary>Returns the URL of the page with these selections.</summary>
     public string CreateUrl(string instanceUrl)
     {

@@ -17,6 +17,9 @@ public sealed record SnapshotsView(
 
     public required bool HasOlder { get; init; }
 
+    /// <summary>The split of sales if the instance is a router, or else null.</summary>
+    public RouterSplit? Split { get; init; }
+
     public string Url => PageUrls.ForInstance(Status.Owner, Status.Name);
 
     public int Version => Selected.Summary.Version;
