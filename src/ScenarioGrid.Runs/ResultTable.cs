@@ -85,17 +85,30 @@ public sealed class ResultTable
                 .Concat(_partialMeasures.Select(m => (object?)result.At(m, 0, _columns.Statistics.Count).Paths));
     }
 
-    /// <summary>Writes one row per result, with all columns. Only one row group is in memory at a time.</summary>
+    /// <summary>Writes one row per result, with all columns. Two row groups are in memory at a time.</summary>
+    /// <remarks>One group is written while the next is read.</remarks>
     /// <param name="to">The destination, which need not be seekable.</param>
     /// <param name="results">The results.</param>
     public async Task WriteAsync(Stream to, IEnumerable<CellResult> results)
     {
         var schema = new ParquetSchema(_fields);
         await using var writer = await ParquetWriter.CreateAsync(schema, to, ChecksummedParquet.Compressed);
-        foreach (var rows in results.Chunk(Math.Max(1, ValuesPerRowGroup / _fields.Length)))
+        var writing = Task.CompletedTask;
+        try
         {
-            using var group = writer.CreateRowGroup();
-            await WriteColumnsAsync(group, rows);
+            foreach (var rows in results.Chunk(Math.Max(1, ValuesPerRowGroup / _fields.Length)))
+            {
+                await writing;
+                writing = Task.Run(async () =>
+                {
+                    using var group = writer.CreateRowGroup();
+                    await WriteColumnsAsync(group, rows);
+                });
+            }
+        }
+        finally
+        {
+            await writing;
         }
     }
 
@@ -164,16 +177,6 @@ public sealed class ResultTable
     public static string GetColumnName(string name, string? statistic) =>
         SafeName.ToColumnName(statistic is null ? name : $"{name}_{statistic}");
 
-    private static double GetEstimateField(CellResult result, int estimate, int field) => result.Error is not null
-        ? double.NaN
-        : field switch
-        {
-            0 => result.Estimates[estimate].Value,
-            1 => result.Estimates[estimate].Low,
-            2 => result.Estimates[estimate].High,
-            _ => result.Estimates[estimate].StandardError,
-        };
-
     private CellResult ReadRow(List<Array> columns, int row)
     {
         var pathsColumn = 1 + _grid.Axes.Count;
@@ -216,10 +219,21 @@ public sealed class ResultTable
     private async Task WriteColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
     {
         await WriteKeyColumnsAsync(group, results);
-        for (var column = KeyColumns; column < _fields.Length; column++)
+        var statistics = _columns.Statistics.Count;
+        var estimates = _columns.Measures.Count * statistics;
+        for (var estimate = 0; estimate < estimates; estimate++)
         {
-            await WriteValueColumnAsync(group, column, results);
+            await WriteEstimateAsync(group, estimate, results);
         }
+
+        var column = KeyColumns + estimates * EstimateSuffixes.Length;
+        foreach (var measure in _partialMeasures)
+        {
+            var paths = results.Select(r => r.Error is null ? r.At(measure, 0, statistics).Paths : 0);
+            await AddAsync(group, column++, paths.ToArray());
+        }
+
+        await group.WriteAsync(_fields[column], [.. results.Select(Pack)]);
     }
 
     private async Task WriteKeyColumnsAsync(ParquetRowGroupWriter group, IReadOnlyList<CellResult> results)
@@ -236,27 +250,17 @@ public sealed class ResultTable
         await group.WriteAsync(_fields[column], [.. results.Select(r => r.Error ?? "")]);
     }
 
-    private async Task WriteValueColumnAsync(ParquetRowGroupWriter group, int column, IReadOnlyList<CellResult> results)
+    /// <summary>Writes the columns of one estimate, which is gathered once because the results lie far apart.
+    /// </summary>
+    private async Task WriteEstimateAsync(ParquetRowGroupWriter group, int index, IReadOnlyList<CellResult> results)
     {
-        var statistics = _columns.Statistics.Count;
-        var estimateColumns = _columns.Measures.Count * statistics * EstimateSuffixes.Length;
-        var position = column - KeyColumns;
-        if (position < estimateColumns)
-        {
-            var (estimate, field) = Math.DivRem(position, EstimateSuffixes.Length);
-            var values = results.Select(r => GetEstimateField(r, estimate, field));
-            await NumberColumn.WriteAsync(group, _fields[column], values);
-        }
-        else if (position < estimateColumns + _partialMeasures.Length)
-        {
-            var measure = _partialMeasures[position - estimateColumns];
-            var paths = results.Select(r => r.Error is null ? r.At(measure, 0, statistics).Paths : 0);
-            await AddAsync(group, column, paths.ToArray());
-        }
-        else
-        {
-            await group.WriteAsync(_fields[column], [.. results.Select(Pack)]);
-        }
+        var undefined = new Estimate(double.NaN, double.NaN, double.NaN, double.NaN, Paths: 0);
+        var estimates = results.Select(r => r.Error is null ? r.Estimates[index] : undefined).ToArray();
+        var column = KeyColumns + index * EstimateSuffixes.Length;
+        await NumberColumn.WriteAsync(group, _fields[column], estimates.Select(e => e.Value));
+        await NumberColumn.WriteAsync(group, _fields[column + 1], estimates.Select(e => e.Low));
+        await NumberColumn.WriteAsync(group, _fields[column + 2], estimates.Select(e => e.High));
+        await NumberColumn.WriteAsync(group, _fields[column + 3], estimates.Select(e => e.StandardError));
     }
 
     private async Task AddAsync<T>(ParquetRowGroupWriter group, int column, T[] values)
