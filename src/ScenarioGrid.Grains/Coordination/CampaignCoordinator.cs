@@ -40,7 +40,9 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     /// <summary>A gap between checks that shows that the store was down or this process was suspended.</summary>
     private static readonly TimeSpan MinInterruption = TimeSpan.FromSeconds(2);
 
-    /// <summary>The time before a coordinator may leave a slow silo. It bounds the cost of needless moves.</summary>
+    /// <summary>The time before a coordinator that has taken over may leave a slow silo.</summary>
+    /// <remarks>It bounds the cost of needless moves. The first may leave at once, as its campaign may be short.
+    /// </remarks>
     private static readonly TimeSpan MinStay = TimeSpan.FromSeconds(10);
 
     private readonly long _startedAt = services.Time.GetTimestamp();
@@ -56,6 +58,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     private DividedCells _divided = null!;
     private CampaignLifecycle _lifecycle = null!;
     private long _checkedAt = services.Time.GetTimestamp();
+    private bool _hasTakenOver;
 
     /// <summary>The reason why the coordinator has stopped, or null while it runs.</summary>
     public CoordinatorExit? Exit { get; private set; }
@@ -66,7 +69,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     private bool IsHostSuitable => _writer.Campaign.Engine == services.Silo.Engine && !services.Silo.Fence.IsFenced
         && !_ledger.FaultySilos.Contains(services.Silo.Name);
 
-    private bool IsHostSlow => services.Time.GetElapsedTime(_startedAt) > MinStay
+    private bool IsHostSlow => (!_hasTakenOver || services.Time.GetElapsedTime(_startedAt) > MinStay)
         && _tracker.Silos.TryGetValue(services.Silo.Name, out var host)
         && _tracker.Silos.Values.Any(host.ShouldHandOverTo);
 
@@ -179,7 +182,8 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         await _ledger.RestoreAsync();
         services.Log.LogInformation("this silo coordinates campaign {Campaign}", _writer.Campaign.Id);
         await UseStorageAsync(state => state.ReadStateAsync());
-        if (storage is { RecordExists: true })
+        _hasTakenOver = storage is { RecordExists: true };
+        if (_hasTakenOver)
         {
             _writer.Log($"{services.Silo.Name} takes over as coordinator; stored tasks are not computed again");
         }
