@@ -1,5 +1,6 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
+using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Inputs.Positions;

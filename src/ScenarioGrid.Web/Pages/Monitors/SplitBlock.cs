@@ -2,7 +2,6 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
-using ScenarioGrid.Reporting.Tables;
 using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Web.Pages.Monitors;
