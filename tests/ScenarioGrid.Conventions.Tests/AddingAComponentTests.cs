@@ -13,18 +13,18 @@ public partial class AddingAComponentTests
     private const string Page = "docs/how-to/adding-a-component.md";
 
     [Fact]
-    public void The_listings_match_the_files_that_they_name()
+    public void The_listing_is_part_of_the_file_that_it_names()
     {
-        var listings = Listing().Matches(Repository.Read(Page));
-        Assert.Equal(2, listings.Count);
-        Assert.All(listings, m => Assert.Contains(
-            m.Groups[2].Value, Repository.Read(m.Groups[1].Value), StringComparison.Ordinal));
-        Assert.Equal(listings[0].Groups[2].Value, Repository.Read(listings[0].Groups[1].Value));
+        var listing = Assert.Single(Listing().Matches(Repository.Read(Page)));
+        Assert.Contains(listing.Groups[2].Value, Repository.Read(listing.Groups[1].Value), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Only_the_model_file_and_its_test_file_refer_to_the_component() => Assert.Equal(
-        Listing().Matches(Repository.Read(Page)).Select(m => m.Groups[1].Value),
+        [
+            "src/ScenarioGrid.Models/Bridges/LiquidityNetworkBridge.cs",
+            "tests/ScenarioGrid.Models.Tests/Bridges/LiquidityNetworkBridgeTests.cs",
+        ],
         Repository.Sources().Where(f => Repository.Read(f).Contains("LiquidityNetworkBridge", StringComparison.Ordinal)
             && !f.EndsWith($"{nameof(AddingAComponentTests)}.cs", StringComparison.Ordinal)));
 

@@ -6,7 +6,7 @@ using ArchLoader = ArchUnitNET.Loader.ArchLoader;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>The dependency rules between projects and between folders (ADR 0014).</summary>
+/// <summary>The dependency rules between projects and between folders, which CONTRIBUTING.md lists.</summary>
 public class ArchitectureTests
 {
     /// <summary>The projects that each project may reference directly. It may also use whatever those

@@ -4,7 +4,7 @@ using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Conventions.Tests;
 
-/// <summary>A component consists of its own equations and of parts (ADR 0006).</summary>
+/// <summary>A component consists of its own equations and of parts, and inherits no equations.</summary>
 [Trait("Covers", "EveryKind")]
 public class ComponentStructureTests
 {

@@ -4,7 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Analysis.Backtesting;
 
-/// <summary>The content of an event's <c>event.json</c>, whose keys docs/validation.md describes.</summary>
+/// <summary>The content of an event's <c>event.json</c>, whose keys docs/how-to/backtest.md describes.</summary>
 public sealed record EventFacts
 {
     /// <summary>The name of the file.</summary>
@@ -86,7 +86,7 @@ public sealed record EventFacts
         catch (JsonException e)
         {
             problems.Add(path, (int)(e.LineNumber ?? 0) + 1, 1, "EVENT_FACTS", $"{Diagnostic.Quote(e.Path ?? "$")} is "
-                + "invalid JSON, is repeated, or has an unknown key or the wrong type; see docs/validation.md");
+                + "invalid JSON, is repeated, or has an unknown key or the wrong type; see docs/how-to/backtest.md");
             return null;
         }
     }

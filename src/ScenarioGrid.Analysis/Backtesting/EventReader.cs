@@ -5,7 +5,7 @@ using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Analysis.Backtesting;
 
-/// <summary>The reader of event folders, whose files docs/validation.md describes.</summary>
+/// <summary>The reader of event folders, whose files docs/how-to/backtest.md describes.</summary>
 public sealed class EventReader
 {
     private const string PositionsFile = "positions";

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Cli.Search;
 /// </summary>
 /// <remarks>
 /// <para>All rounds must come from one engine version, and none may be disputed or cancelled. Otherwise the search
-/// stops without a result. See docs/adr/0008-one-client-and-one-admission.md.</para>
+/// stops without a result, because its later rounds would be chosen from results that may be wrong.</para>
 /// <para>Each round has a run folder below <see cref="FolderName"/> until the search succeeds, so that the same command
 /// resumes an interrupted search.</para>
 /// </remarks>

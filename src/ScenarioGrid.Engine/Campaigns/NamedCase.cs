@@ -1,6 +1,7 @@
 namespace ScenarioGrid.Engine.Campaigns;
 
-/// <summary>A variant of the scenario in which only some shocks and attacks occur (docs/adr/0055).</summary>
+/// <summary>A variant of the scenario in which only some shocks and attacks occur.</summary>
+/// <remarks>Every measure exists once per case, so every check reaches each limit in its own case.</remarks>
 /// <param name="Name">The name in the campaign file. It is empty if the file names no cases.</param>
 /// <param name="Omitted">The names of the stress entries that do not occur, including those nested in them.</param>
 public sealed record NamedCase(string Name, IReadOnlyList<string> Omitted)

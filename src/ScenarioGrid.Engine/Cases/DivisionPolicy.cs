@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Cases;
 /// <summary>The choice of the cells and cases that are divided among workers. It never affects a result.</summary>
 /// <remarks>
 /// Every range has its own set-up, and narrow blocks are less efficient. A batch is therefore divided only as far as
-/// that is expected to end it sooner. See docs/adr/0057-ranges-as-tasks.md.
+/// that is expected to end it sooner.
 /// </remarks>
 /// <param name="MinSeconds">The duration below which a cell or a case stays whole.</param>
 public sealed record DivisionPolicy(double MinSeconds)

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Plugins;
 /// <summary>Loads components from assemblies that the host program does not reference.</summary>
 /// <remarks>
 /// A plug-in runs with all rights of the process. Its path must come from the person who starts the process, never from
-/// a campaign file, a run folder or a request. See docs/adr/0015-plug-ins.md.
+/// a campaign file, a run folder or a request. .NET has no sandbox that could contain it.
 /// </remarks>
 public static class PluginLoader
 {

@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.Instances;
 /// snapshots, and notifies the monitors that depend on the bridge. For each snapshot it reports the attack routes and
 /// the value at risk.</para>
 /// <para><see cref="RegisteredInstanceGrain"/> stores and refreshes the snapshots. A campaign simulates a copy of one
-/// snapshot, and never calls this grain while it runs (ADR 0033).</para>
+/// snapshot, and never calls this grain while it runs, so a later snapshot cannot change a run.</para>
 /// </remarks>
 [Reentrant]
 [RandomPlacement]

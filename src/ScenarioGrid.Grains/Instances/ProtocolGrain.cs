@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.Instances;
 /// campaigns and monitors can name the protocol with <c>from:</c> instead of carrying its files. For each snapshot it
 /// reports the exposure, such as the debt that a fall in prices would make liquidatable.</para>
 /// <para><see cref="RegisteredInstanceGrain"/> stores and refreshes the snapshots. A campaign simulates a copy of one
-/// snapshot, and never calls this grain while it runs (ADR 0033).</para>
+/// snapshot, and never calls this grain while it runs, so a later snapshot cannot change a run.</para>
 /// </remarks>
 [Reentrant]
 [RandomPlacement]

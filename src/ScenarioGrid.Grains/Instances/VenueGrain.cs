@@ -16,7 +16,7 @@ namespace ScenarioGrid.Grains.Instances;
 /// <para>A router has no depth of its own. It asks the grains of its venues for quotes, splits a sale by its policy,
 /// and asks them what they pay for their legs.</para>
 /// <para><see cref="RegisteredInstanceGrain"/> stores and refreshes the snapshots. A campaign simulates a copy of one
-/// snapshot, and never calls this grain while it runs (ADR 0033).</para>
+/// snapshot, and never calls this grain while it runs, so a later snapshot cannot change a run.</para>
 /// </remarks>
 [Reentrant]
 [RandomPlacement]

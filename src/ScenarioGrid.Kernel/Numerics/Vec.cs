@@ -10,7 +10,8 @@ namespace ScenarioGrid.Kernel.Numerics;
 /// </summary>
 /// <remarks>
 /// Every operation is an element-wise IEEE 754 operation, so results are bit-for-bit reproducible on every processor.
-/// No operation adds, multiplies or compares across paths.
+/// No operation adds, multiplies or compares across paths. The vector has the machine's own width, because .NET
+/// emulates a wider one through calls that exceed the inlining budget of a component's step.
 /// </remarks>
 public readonly struct Vec
 {

@@ -8,7 +8,7 @@ using ScenarioGrid.Reporting.Summary;
 namespace ScenarioGrid.Reporting.Reference;
 
 /// <summary>Renders the reference pages as Markdown, from the text that <c>explain</c> prints.</summary>
-/// <remarks>They leave out the ports, and give each shared mechanism a page of its own.</remarks>
+/// <remarks>They leave out the ports, and give the shared mechanisms once, on one page.</remarks>
 public sealed partial class MarkdownPages
 {
     /// <summary>The last line of every page.</summary>
@@ -27,8 +27,8 @@ public sealed partial class MarkdownPages
         _mechanisms = SharedMechanism.FindAll(catalog);
     }
 
-    /// <summary>Returns the pages by file name: an index, one page per kind and per shared mechanism, and crises,
-    /// statistics, findings and units.</summary>
+    /// <summary>Returns the pages by file name: an index, one page per kind, and mechanisms, crises, statistics,
+    /// findings and units.</summary>
     public static IReadOnlyDictionary<string, string> RenderAll(ComponentCatalog catalog)
     {
         ArgumentNullException.ThrowIfNull(catalog);
@@ -39,11 +39,7 @@ public sealed partial class MarkdownPages
         pages["statistics.md"] = Join(renderer.RenderStatistics());
         pages["findings.md"] = Join(renderer.RenderFindings());
         pages["units.md"] = Join(["# Units", renderer.Render(renderer._index["units"])]);
-        foreach (var mechanism in renderer._mechanisms)
-        {
-            pages.Add(mechanism.FileName, Join(RenderMechanism(mechanism)));
-        }
-
+        pages["mechanisms.md"] = Join(["# Shared mechanisms", .. renderer._mechanisms.SelectMany(RenderMechanism)]);
         return pages;
     }
 
@@ -55,7 +51,8 @@ public sealed partial class MarkdownPages
         yield return "# Kinds";
         yield return "These are the components, attacks and shocks that a campaign can use. "
             + "`scenariogrid explain NAME --all` adds the ports. See also the [kinds by protocol](#protocols), "
-            + "[crises](crises.md), [statistics](statistics.md), [findings](findings.md) and [units](units.md).";
+            + "[shared mechanisms](mechanisms.md), [crises](crises.md), [statistics](statistics.md), "
+            + "[findings](findings.md) and [units](units.md).";
         yield return "Each table of measures shows whether [worked cases](../../validation.md#worked-cases) compare a "
             + "measure with an independent answer, in an ordinary case and under shortage. A measure with none may "
             + "still have other tests.";
@@ -65,17 +62,15 @@ public sealed partial class MarkdownPages
         {
             yield return RenderSection(table);
         }
-
-        yield return $"## Shared mechanisms\n\n{RenderLinks(_mechanisms)}.";
     }
 
     private static string RenderLinks(IEnumerable<SharedMechanism> mechanisms) =>
-        string.Join(", ", mechanisms.Select(mechanism => $"[{mechanism.Name}]({mechanism.FileName})"));
+        string.Join(", ", mechanisms.Select(mechanism => $"[{mechanism.Name}](mechanisms.md#{mechanism.Anchor})"));
 
     private static IEnumerable<string> RenderMechanism(SharedMechanism mechanism)
     {
         var users = string.Join(", ", mechanism.Kinds.Select(kind => $"[{kind}]({kind}.md)"));
-        return [$"# {Prose.Capitalise(mechanism.Name)}", $"Used by {users}.", .. mechanism.Paragraphs.Select(Render)];
+        return [$"## {Prose.Capitalise(mechanism.Name)}", $"Used by {users}.", .. mechanism.Paragraphs.Select(Render)];
     }
 
     private List<string> RenderKind(string name)

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Reporting.Reference;
 /// <param name="Kinds">The names of the kinds that use it, in alphabetical order.</param>
 internal sealed record SharedMechanism(string Name, IReadOnlyList<DocParagraph> Paragraphs, IReadOnlyList<string> Kinds)
 {
-    public string FileName => $"mechanism-{Name.Replace(' ', '-').ToLowerInvariant()}.md";
+    /// <summary>The anchor of its section on the page of all mechanisms.</summary>
+    public string Anchor => Name.Replace(' ', '-').ToLowerInvariant();
 
     /// <summary>Returns the mechanisms of a catalog, by name.</summary>
     public static List<SharedMechanism> FindAll(ComponentCatalog catalog)

@@ -26,7 +26,7 @@ internal sealed record StarterLimit(string Subject, string Bound, string Origin)
 /// <summary>The three limits that judge a lender and any change of its terms.</summary>
 /// <remarks>
 /// They ask whether the pool survives the crash, whether the loans that a change affects survive it, and what a failure
-/// of each collateral would cost. See docs/adr/0045-one-rule-for-lending-proposals.md.
+/// of each collateral would cost. They are separate, so that a large pool cannot hide the other two losses.
 /// </remarks>
 /// <param name="lender">The name of the lender's instance.</param>
 /// <param name="book">Its book today.</param>

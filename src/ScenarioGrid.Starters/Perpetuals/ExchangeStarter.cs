@@ -11,7 +11,10 @@ using static ScenarioGrid.Starters.StarterYaml;
 namespace ScenarioGrid.Starters.Perpetuals;
 
 /// <summary>The campaign that tests an exchange's own book of perpetuals, and any change of its terms.</summary>
-/// <remarks>All sizes are assumed, and marked so. See docs/adr/0046-whole-accounts-across-markets.md.</remarks>
+/// <remarks>
+/// All sizes are assumed, and marked so. Cases are added by valuing each account, because a total would hide one that
+/// loses only if markets move apart. The crash and the squeeze always remain, because a valuation ignores liquidity.
+/// </remarks>
 /// <param name="book">The book.</param>
 /// <param name="proposal">The changes, or null.</param>
 /// <param name="files">The names by which the campaign refers to the files.</param>

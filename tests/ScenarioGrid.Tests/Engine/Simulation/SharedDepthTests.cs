@@ -4,7 +4,7 @@ using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
 
-/// <summary>Sellers at one venue lose together what one seller with all their positions loses (ADR 0042).</summary>
+/// <summary>Sellers at one venue lose together what one seller with all their positions loses.</summary>
 public class SharedDepthTests
 {
     private const double Tolerance = 0.03;

@@ -13,9 +13,10 @@ public class MarkdownPagesTests
     {
         var page = Pages["merton-jump-market.md"];
 
-        var linked = Pages.Where(other => page.Contains($"]({other.Key})", StringComparison.Ordinal));
-        var equations = page + string.Concat(linked.Select(other => other.Value));
-        Assert.Contains("price = spot * exp(x + logShift + swing)", equations, StringComparison.Ordinal);
+        Assert.Contains("[market price](mechanisms.md#market-price)", page, StringComparison.Ordinal);
+        var shared = Pages["mechanisms.md"].Split("\n## ")
+            .Single(section => section.StartsWith("Market price\n", StringComparison.Ordinal));
+        Assert.Contains("price = spot * exp(x + logShift + swing)", shared, StringComparison.Ordinal);
         Assert.DoesNotContain("## Ports", page, StringComparison.Ordinal);
         Assert.Contains("| jumpIntensity |", page, StringComparison.Ordinal);
         Assert.Contains("| drawdown |", page, StringComparison.Ordinal);
