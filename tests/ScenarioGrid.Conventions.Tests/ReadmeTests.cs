@@ -27,6 +27,12 @@ public partial class ReadmeTests
             .SelectMany(c => FindErrors(c).Select(f => $"{file}: {c}: {f}"))));
     }
 
+    [Fact]
+    public void The_tutorial_lists_the_campaign_that_other_pages_link_to() => Assert.Contains(
+        $"file=bridge.yaml\n{Repository.Read("docs/bridge.yaml")}```",
+        Repository.Read("docs/tutorial.md"),
+        StringComparison.Ordinal);
+
     [Theory]
     [InlineData("scenariogrid vanish examples/oracles/oracle-window.yaml", "no subcommand 'vanish'")]
     [InlineData("./scenariogrid run examples/no-such-file.yaml", "no file 'examples/no-such-file.yaml'")]

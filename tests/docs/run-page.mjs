@@ -3,7 +3,7 @@
 //
 // Usage: node tests/docs/run-page.mjs [--verbose] [--replace OLD=NEW] PAGE...
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -85,6 +85,10 @@ function checkOutput(lines, output) {
 
 function runPage(page, folder) {
   const session = { folder, commandsRun: 0 };
+  for (const [, name, link] of readFileSync(page, 'utf8').matchAll(/Save \[([\w.-]+)\]\(([^)]+)\)/g)) {
+    copyFileSync(resolve(dirname(page), link), join(folder, name));
+  }
+
   readBlocks(page).forEach((block, index, blocks) => {
     if (block.file) {
       const path = join(session.folder, block.file);

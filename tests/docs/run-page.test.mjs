@@ -15,6 +15,8 @@ const cases = [
   ['A page with files, folders, exit codes and output passes', null,
     block('js file=a/b.js', 'console.log("loss   10 USD"); process.exitCode = 99')
     + commands('cd a', 'scenariogrid b.js  # exits with 99') + block('text', '...', 'loss 10 USD')],
+  ['A linked file is saved', null,
+    'Save [copy.md](page.md)\n' + commands(`scenariogrid -e "require('fs').statSync('copy.md')"`)],
   ['An unexpected failure is reported', 'page.md:2:', commands('scenariogrid -e "process.exit(98)"')],
   ['An unexpected success is reported', 'page.md:2:', commands('scenariogrid -p 1 # exits with 99')],
   ['Part of a figure does not match', 'page.md:5:', commands('scenariogrid -p 10') + block('text', '0')],
