@@ -77,7 +77,7 @@ expect_output '"cell":3,'
 step "the commands of the documentation work in an empty folder"
 (cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
   node tests/docs/run-page.mjs --replace "\"$release\"=\"$version\"" \
-  docs/method/{gate,decision-rule,changes,assumptions,attack-routes,attackers,statistics,time-step}.md \
+  docs/method/{gate,decision-rule,changes,assumptions,attack-routes,attackers,statistics,time-step,racing}.md \
   docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in,write-a-rule}.md \
   docs/how-to/{change-a-margin-or-a-cap,change-a-portfolio-margin}.md \
   docs/how-to/{stress-an-options-portfolio,rebalance-a-portfolio}.md "$@")
