@@ -28,14 +28,11 @@ public static class InstanceCosts
             {
                 var begin = Stopwatch.GetTimestamp();
                 block.BeginTick(tick);
-                foreach (var phase in block.Phases)
+                foreach (var step in block.Steps)
                 {
-                    foreach (var instance in phase.Instances)
-                    {
-                        var start = Stopwatch.GetTimestamp();
-                        block.Advance(phase.Action, instance, tick);
-                        times[index, tick, instance] += (float)Stopwatch.GetElapsedTime(start).TotalNanoseconds;
-                    }
+                    var start = Stopwatch.GetTimestamp();
+                    block.Perform(step);
+                    times[index, tick, step.Instance] += (float)Stopwatch.GetElapsedTime(start).TotalNanoseconds;
                 }
 
                 times[index, tick, instances.Length] = (float)Stopwatch.GetElapsedTime(begin).TotalNanoseconds;

@@ -1,11 +1,13 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// The conservation check for one asset of one instance. In every tick, the change in the balance must equal inflows
-/// minus outflows.
+/// The conservation check of some instances. In every tick, the change in the balance of each asset must equal its
+/// inflows minus its outflows.
 /// </summary>
 public sealed class ConservationCheck
 {
@@ -18,96 +20,134 @@ public sealed class ConservationCheck
     /// </summary>
     public const double BalanceTolerance = 1e-12;
 
-    private readonly Lane[] _balances;
-    private readonly Lane[] _inflows;
-    private readonly Lane[] _outflows;
-    private readonly double[] _before;
-    private readonly double[] _now;
-    private readonly double[] _totalIn;
-    private readonly double[] _totalOut;
+    private static readonly ConditionalWeakTable<ComponentKind, AssetPorts[]> AssetsByKind = [];
 
-    private ConservationCheck(
-        string instance, string asset, int paths, Lane[] balances, Lane[] inflows, Lane[] outflows)
+    private readonly IReadOnlyList<Instance> _instances;
+    private readonly Account[] _accounts;
+
+    /// <summary>The index of the first account of each instance, and then the number of all accounts.</summary>
+    private readonly int[] _firstAccounts;
+
+    /// <summary>The balances, inflows and outflows of one account after the other.</summary>
+    private readonly LaneRows[] _lanes;
+
+    /// <summary>The balance of each account before the tick, with one row per account.</summary>
+    private readonly Lane _openingBalances;
+
+    /// <summary>Creates an account for each asset that an instance declares as a balance, inflow or outflow.</summary>
+    /// <param name="instances">The instances, which have been wired and have the same number of paths.</param>
+    public ConservationCheck(IReadOnlyList<Instance> instances)
     {
-        Instance = instance;
-        Asset = asset;
-        _before = new double[paths];
-        _now = new double[paths];
-        _totalIn = new double[paths];
-        _totalOut = new double[paths];
-        _balances = balances;
-        _inflows = inflows;
-        _outflows = outflows;
-    }
+        ArgumentNullException.ThrowIfNull(instances);
+        _instances = instances;
+        _firstAccounts = new int[instances.Count + 1];
+        List<Account> accounts = [];
+        List<LaneRows> lanes = [];
+        int Append(Instance instance, int[] ports)
+        {
+            foreach (var port in ports)
+            {
+                Array.ForEach(instance.Lanes[port], lane => lanes.Add(new LaneRows(lane)));
+            }
 
-    public string Instance { get; }
+            return lanes.Count;
+        }
 
-    public string Asset { get; }
+        foreach (var (index, instance) in instances.Index())
+        {
+            foreach (var asset in AssetsByKind.GetValue(instance.Kind, FindAssets))
+            {
+                accounts.Add(new Account(
+                    lanes.Count, Append(instance, asset.Balances), Append(instance, asset.Inflows),
+                    Append(instance, asset.Outflows)));
+            }
 
-    /// <summary>
-    /// Creates one check for each asset that the instance's lanes declare as a balance, inflow or outflow.
-    /// </summary>
-    public static IEnumerable<ConservationCheck> CreateAll(Instance instance)
-    {
-        var ports = instance.Kind.Ports.Index().Where(port => port.Item.IsConserved).ToArray();
-        var assets = ports.SelectMany(p => new[] { p.Item.BalanceAsset, p.Item.InflowAsset, p.Item.OutflowAsset })
-            .OfType<string>().Distinct().Order(StringComparer.Ordinal);
-        Lane[] Lanes(Func<PortInfo, string?> role, string asset) =>
-            [.. ports.Where(port => role(port.Item) == asset).SelectMany(port => instance.Lanes[port.Index])];
-        return assets.Select(a => new ConservationCheck(
-            instance.Name, a, instance.Paths, Lanes(p => p.BalanceAsset, a), Lanes(p => p.InflowAsset, a),
-            Lanes(p => p.OutflowAsset, a)));
+            _firstAccounts[index + 1] = accounts.Count;
+        }
+
+        _accounts = [.. accounts];
+        _lanes = [.. lanes];
+        _openingBalances = Lane.State<Number>(rows: Math.Max(accounts.Count, 1));
+        _openingBalances.Attach(instances.Count == 0 ? 0 : instances[0].Paths);
     }
 
     /// <summary>Records the current balances as the opening balances of the next tick.</summary>
-    public void RecordOpeningBalances() => SumLanes(_balances, _before);
+    public void RecordOpeningBalances()
+    {
+        var vectors = _openingBalances.Vectors;
+        foreach (var (row, account) in _accounts.Index())
+        {
+            for (var i = 0; i < vectors; i++)
+            {
+                _openingBalances[row, i] = Sum(account.Balances, account.Inflows, i, vectors);
+            }
+        }
+    }
 
-    /// <summary>Checks the tick that has just completed and records the opening balances of the next.</summary>
+    /// <summary>Checks the tick that an instance has just completed, and records its next opening balances.</summary>
+    /// <param name="instance">The index of the instance.</param>
     /// <param name="tick">The completed tick.</param>
     /// <param name="paths">The number of real paths. Padding in the last vector is ignored.</param>
-    /// <exception cref="ScenarioFaultException">The asset is not conserved on some path.</exception>
-    public void Check(in Tick tick, int paths)
+    /// <exception cref="ScenarioFaultException">An asset is not conserved on some path.</exception>
+    public void Check(int instance, in Tick tick, int paths)
     {
-        SumLanes(_balances, _now);
-        SumLanes(_inflows, _totalIn);
-        SumLanes(_outflows, _totalOut);
-        for (var i = 0; i < tick.Vectors; i++)
+        var vectors = tick.Vectors;
+        for (var row = _firstAccounts[instance]; row < _firstAccounts[instance + 1]; row++)
         {
-            var before = Vec.Load(_before, i);
-            var now = Vec.Load(_now, i);
-            var inflows = Vec.Load(_totalIn, i);
-            var outflows = Vec.Load(_totalOut, i);
-            var residual = Vec.Abs(now - before - (inflows - outflows));
-            var gross = Vec.Abs(inflows) + Vec.Abs(outflows);
-            var allowed = gross * FlowTolerance + (Vec.Abs(now) + Vec.Abs(before)) * BalanceTolerance;
-            if (!(residual <= allowed).All)
+            var account = _accounts[row];
+            for (var i = 0; i < vectors; i++)
             {
-                var isBalanced = (residual <= allowed).ToIndicator();
-                ThrowForFirstUnbalancedPath(tick, i, paths, isBalanced, new Movement(before, now, inflows, outflows));
+                var movement = new Movement(
+                    _openingBalances[row, i], Sum(account.Balances, account.Inflows, i, vectors),
+                    Sum(account.Inflows, account.Outflows, i, vectors), Sum(account.Outflows, account.End, i, vectors));
+                if (!movement.IsBalanced.All)
+                {
+                    ThrowForFirstUnbalancedPath(instance, row, tick, i, paths, movement);
+                }
+
+                _openingBalances[row, i] = movement.After;
             }
-
-            now.Store(_before, i);
         }
     }
 
-    private static void SumLanes(Lane[] lanes, Span<double> total)
+    private static AssetPorts[] FindAssets(ComponentKind kind)
     {
-        total.Clear();
-        foreach (var lane in lanes)
+        var assets = kind.Ports.SelectMany(port => new[] { port.BalanceAsset, port.InflowAsset, port.OutflowAsset })
+            .OfType<string>().Distinct().Order(StringComparer.Ordinal);
+        int[] Find(Func<PortInfo, string?> role, string asset) =>
+            [.. Enumerable.Range(0, kind.Ports.Count).Where(port => role(kind.Ports[port]) == asset)];
+        AssetPorts Describe(string asset) => new(
+            asset, Find(p => p.BalanceAsset, asset), Find(p => p.InflowAsset, asset), Find(p => p.OutflowAsset, asset));
+        return [.. assets.Select(Describe)];
+    }
+
+    /// <summary>Returns the sum of one vector over all rows of a range of lanes.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vec Sum(int first, int end, int i, int vectorsPerRow)
+    {
+        var sum = Vec.Zero;
+        foreach (var lane in _lanes.AsSpan(first, end - first))
         {
-            RowSums.Add(lane.AllRows, total);
+            for (var vector = i; vector < lane.Vectors; vector += vectorsPerRow)
+            {
+                sum += lane[vector];
+            }
         }
+
+        return sum;
     }
 
-    private void ThrowForFirstUnbalancedPath(in Tick tick, int i, int paths, Vec isBalanced, Movement movement)
+    private void ThrowForFirstUnbalancedPath(int instance, int row, in Tick tick, int i, int paths, Movement movement)
     {
+        var owner = _instances[instance];
+        var asset = FindAssets(owner.Kind)[row - _firstAccounts[instance]].Name;
         for (var element = 0; element < Vec.Width; element++)
         {
             var path = tick.FirstPath + i * Vec.Width + element;
-            if (isBalanced[element] == 0 && path < paths)
+            if (movement.IsBalanced.ToIndicator()[element] == 0 && path < paths)
             {
                 var at = new FaultLocation(path, tick.Index, tick.Start);
-                throw new ScenarioFaultException("conservation", Instance, Asset, at,
+                throw new ScenarioFaultException("conservation", owner.Name, asset, at,
                     $"the balance changed from {movement.Before[element]:R} to {movement.After[element]:R}, "
                     + $"but the inflow was {movement.Inflow[element]:R} "
                     + $"and the outflow was {movement.Outflow[element]:R}");
@@ -115,5 +155,23 @@ public sealed class ConservationCheck
         }
     }
 
-    private readonly record struct Movement(Vec Before, Vec After, Vec Inflow, Vec Outflow);
+    /// <summary>The indices of the ports that hold, receive and pay out an asset.</summary>
+    private sealed record AssetPorts(string Name, int[] Balances, int[] Inflows, int[] Outflows);
+
+    /// <summary>One asset of one instance, as the positions at which its lanes of each role start.</summary>
+    private readonly record struct Account(int Balances, int Inflows, int Outflows, int End);
+
+    private readonly record struct Movement(Vec Before, Vec After, Vec Inflow, Vec Outflow)
+    {
+        public Mask IsBalanced
+        {
+            [MethodImpl(MethodImplOptions.AggressiveInlining)]
+            get
+            {
+                var gross = Vec.Abs(Inflow) + Vec.Abs(Outflow);
+                var allowed = gross * FlowTolerance + (Vec.Abs(After) + Vec.Abs(Before)) * BalanceTolerance;
+                return Vec.Abs(After - Before - (Inflow - Outflow)) <= allowed;
+            }
+        }
+    }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Runtime.InteropServices;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
@@ -11,13 +12,17 @@ namespace ScenarioGrid.Engine.Simulation;
 /// A component together with the memory of its lanes for one block of paths. It can be stepped, saved and restored.
 /// </summary>
 /// <remarks>
-/// All lanes of an instance are stored in one aligned array, so that a block's state stays in the CPU cache.
+/// The instances of a block lie side by side in one aligned array. A lane that reads another has no rows in it.
 /// </remarks>
 public sealed class Instance
 {
-    private LaneMemory _memory = new(0);
+    private int _offset;
     private int _length;
-    private Lane[] _allLanes = [];
+
+    /// <summary>The lanes that have rows in the memory of this instance.</summary>
+    private Lane[] _ownLanes = [];
+
+    private long _ownRows;
 
     public Instance(string name, ComponentKind kind)
     {
@@ -44,12 +49,16 @@ public sealed class Instance
     public int Paths { get; private set; }
 
     /// <summary>Bytes of lane memory.</summary>
-    public long Bytes => _length * sizeof(double);
+    public long Bytes => (long)_length * sizeof(double);
 
     /// <summary>The parameter values with which the component was created.</summary>
     internal double[] ParameterValues { get; private set; } = [];
 
-    private Span<double> UsedMemory => _memory.Span[.._length];
+    /// <summary>The array that has the rows of this instance and of the others in its block, or null.</summary>
+    internal LaneMemory? Memory { get; private set; }
+
+    /// <summary>The rows of this instance.</summary>
+    internal Span<double> UsedMemory => Memory is null ? [] : Memory.Span.Slice(_offset, _length);
 
     /// <summary>
     /// Creates the component and allocates its lanes. Use this for an instance that is not wired to others.
@@ -83,7 +92,6 @@ public sealed class Instance
         }
 
         Lanes = ReadLanes(listCounts);
-        _allLanes = Lanes.SelectMany(l => l).ToArray();
     }
 
     /// <summary>Returns true if the component has these parameter values and onset, and this size of block.</summary>
@@ -112,39 +120,59 @@ public sealed class Instance
         Component = other.Component;
         ParameterValues = other.ParameterValues;
         Lanes = other.Lanes;
-        _allLanes = other._allLanes;
-        _memory = other._memory;
+        Memory = other.Memory;
     }
 
-    /// <summary>Returns the bytes of lane memory that <see cref="Attach"/> needs for a number of paths.</summary>
-    internal long CountBytes(int paths) => _allLanes.Sum(lane => (long)lane.Rows) * paths * sizeof(double);
+    /// <summary>Gives the instance all lanes except those that will read the memory of others.</summary>
+    internal void OwnLanesExcept(IReadOnlySet<Lane> borrowed)
+    {
+        var own = new List<Lane>(Lanes.Length);
+        foreach (var lanes in Lanes)
+        {
+            foreach (var lane in lanes)
+            {
+                if (lane.Kind is not (LaneKind.Input or LaneKind.Inbox) || !borrowed.Contains(lane))
+                {
+                    own.Add(lane);
+                }
+            }
+        }
 
-    /// <summary>Allocates lane memory for a block with the given number of paths.</summary>
+        _ownLanes = [.. own];
+        _ownRows = own.Sum(lane => (long)lane.Rows);
+    }
+
+    /// <summary>Returns the bytes that the instance's own lanes need for a number of paths.</summary>
+    internal long CountBytes(int paths) => _ownRows * paths * sizeof(double);
+
+    /// <summary>Allocates memory for all lanes, for a block with the given number of paths.</summary>
     public void Attach(int paths)
+    {
+        OwnLanesExcept(FrozenSet<Lane>.Empty);
+        Attach(new LaneMemory(checked((int)(CountBytes(paths) / sizeof(double)))), offset: 0, paths);
+    }
+
+    /// <summary>Places the instance's own lanes at an offset in some memory, and returns the next offset.</summary>
+    internal int Attach(LaneMemory memory, int offset, int paths)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.MaxWidth, 0);
         Paths = paths;
-        var doubles = 0;
-        foreach (var lane in _allLanes)
+        Memory = memory;
+        _offset = offset;
+        foreach (var lane in _ownLanes)
         {
-            doubles += RoundUpToVectors(lane.Rows * paths);
+            lane.Attach(memory, offset, paths);
+            offset += lane.Rows * paths;
         }
 
-        _memory = _memory.Length < doubles ? new LaneMemory(doubles) : _memory;
-        _length = doubles;
-        UsedMemory.Clear();
-        var offset = 0;
-        foreach (var lane in _allLanes)
-        {
-            lane.Attach(_memory, offset, paths);
-            offset += RoundUpToVectors(lane.Rows * paths);
-        }
+        _length = offset - _offset;
+        return offset;
     }
 
     /// <summary>Sets every lane to its initial value.</summary>
     public void Reset()
     {
-        foreach (var lane in _allLanes)
+        foreach (var lane in _ownLanes)
         {
             if (!lane.IsBorrowed)
             {
@@ -223,23 +251,22 @@ public sealed class Instance
         return null;
     }
 
-    private static int RoundUpToVectors(int doubles) => (doubles + Vec.MaxWidth - 1) / Vec.MaxWidth * Vec.MaxWidth;
-
     private Lane[][] ReadLanes(ReadOnlySpan<int> listCounts)
     {
+        // The lanes of lists are created first, so that they lie in the range that the Prefetcher fetches.
+        for (var i = 0; i < Kind.Ports.Count; i++)
+        {
+            if (Kind.Ports[i].IsList)
+            {
+                ((LaneList)Kind.Ports[i].Read(Component)).Resize(listCounts[i]);
+            }
+        }
+
         var lanes = new Lane[Kind.Ports.Count][];
         for (var i = 0; i < lanes.Length; i++)
         {
             var value = Kind.Ports[i].Read(Component);
-            if (value is LaneList list)
-            {
-                list.Resize(listCounts[i]);
-                lanes[i] = Enumerable.Range(0, list.Count).Select(list.At).ToArray();
-            }
-            else
-            {
-                lanes[i] = [(Lane)value];
-            }
+            lanes[i] = value is LaneList list ? [.. Enumerable.Range(0, list.Count).Select(list.At)] : [(Lane)value];
         }
 
         return lanes;

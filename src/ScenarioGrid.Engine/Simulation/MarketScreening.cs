@@ -18,7 +18,7 @@ public sealed class MarketScreening : IBlockSimulation
     private readonly Campaign _campaign;
     private readonly ScenarioBlock _block;
     private readonly int[] _markets;
-    private readonly (PhaseAction Action, int Market)[] _steps;
+    private readonly TickStep[] _steps;
     private readonly double[][] _scores;
     private int _firstPath;
     private int _tick;
@@ -31,7 +31,7 @@ public sealed class MarketScreening : IBlockSimulation
         ScenarioFactory.CheckRules(plan, settings);
         _block = ScenarioFactory.StartBlock(plan, settings, instances, blockIndex: 0, last: null);
         _markets = [.. Enumerable.Range(0, instances.Length).Where(index => IsScreened(instances[index].Kind))];
-        _steps = [.. _block.Phases.SelectMany(phase => phase.Instances.Intersect(_markets), (p, i) => (p.Action, i))];
+        _steps = [.. _block.Steps.Where(step => IsScreened(instances[step.Instance].Kind))];
         _scores = [.. Enumerable.Range(0, 2 * _markets.Length).Select(_ => new double[_campaign.Paths])];
         Array.ForEach(_scores, column => Array.Fill(column, double.NegativeInfinity));
     }
@@ -50,7 +50,7 @@ public sealed class MarketScreening : IBlockSimulation
         for (var end = _tick + ticks; _tick < end; _tick++)
         {
             _block.BeginTick(_tick);
-            Array.ForEach(_steps, step => _block.Advance(step.Action, step.Market, _tick));
+            Array.ForEach(_steps, step => _block.Perform(step));
             RecordExtremes();
         }
 

@@ -30,6 +30,7 @@ internal sealed class MarketSubsteps
     private readonly (Lane Lane, double[] Sum)[] _otherFactors;
     private readonly (Lane Lane, double[] Sum)[] _jumps;
     private readonly (Lane Lane, double[] Saved)[] _peaks;
+    private TickStep[]? _steps;
 
     /// <param name="plan">The plan of the block.</param>
     /// <param name="grid">A refinement of the plan's grid.</param>
@@ -58,10 +59,11 @@ internal sealed class MarketSubsteps
     /// <param name="tick">The tick of the block's grid.</param>
     /// <param name="shocks">The shocks, which are left at their values for that tick.</param>
     /// <param name="factors">The generator of the factors.</param>
-    /// <param name="inboxes">The inboxes of each instance.</param>
-    public void Step(in Tick tick, ShockSchedule shocks, CorrelatedFactors factors, InboxSum[][] inboxes)
+    /// <param name="program">The program that sums the inboxes.</param>
+    public void Step(in Tick tick, ShockSchedule shocks, CorrelatedFactors factors, TickProgram program)
     {
-        SumInboxes(inboxes, areStressInputs: false);
+        _steps ??= Array.FindAll(program.Steps, step => step.Action == PhaseAction.Step && Includes(step.Instance));
+        Array.ForEach(_steps, step => program.SumInboxes(step, areStressInputs: false));
 
         // An inbox can share the memory of its sender, so its content is restored after the last substep.
         Array.ForEach(_inboxes, inbox => inbox.Lane.AllRows.CopyTo(inbox.Saved));
@@ -72,7 +74,7 @@ internal sealed class MarketSubsteps
             var time = _grid[index];
             var clock = CreateTick(0, time, tick.FirstPath);
             shocks.Apply(clock);
-            SumInboxes(inboxes, areStressInputs: true);
+            Array.ForEach(_steps, step => program.SumInboxes(step, areStressInputs: true));
             factors.Draw(clock);
             Array.ForEach(_peaks, peak => peak.Saved.CopyTo(peak.Lane.AllRows));
             foreach (var market in _markets)
@@ -122,20 +124,6 @@ internal sealed class MarketSubsteps
         {
             buffer.CopyTo(lane.AllRows);
             Array.Clear(buffer);
-        }
-    }
-
-    private void SumInboxes(InboxSum[][] inboxes, bool areStressInputs)
-    {
-        foreach (var market in _markets)
-        {
-            foreach (var inbox in inboxes[market])
-            {
-                if (inbox.IsStressInput == areStressInputs)
-                {
-                    inbox.Sum();
-                }
-            }
         }
     }
 

@@ -53,6 +53,9 @@ internal sealed class MeasureAccumulator
         _latest = [.. _worst];
     }
 
+    /// <summary>False if the measure only reads a final value, so that <see cref="Add"/> has no effect.</summary>
+    public bool NeedsEveryTick => _aggregation != Aggregation.Final || _worstHorizon is not null;
+
     /// <summary>Sets <see cref="Lane.IsRead"/> on the lanes that the measure depends on.</summary>
     public void MarkLanesAsRead()
     {

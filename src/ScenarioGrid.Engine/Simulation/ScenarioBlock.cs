@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -9,21 +10,12 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>
 /// The simulation of one cell in one named case on one block of paths. All instances are stepped in a single loop.
 /// </summary>
-/// <remarks>
-/// Inputs share memory with the outputs they read. Values are copied only where a reader must see the previous tick's
-/// value although its source may already have advanced.
-/// </remarks>
 public sealed class ScenarioBlock
 {
     private readonly Instance[] _instances;
     private readonly CorrelatedFactors _factors;
-    private readonly InboxSum[][] _inboxes;
-    private readonly InboxSum[][] _quoteInboxes;
-    private readonly InboxSum[][] _claimInboxes;
-    private readonly bool[] _claimsDepth;
-    private readonly OrderedDictionary<Lane, DelayedOutput> _delays = [];
-    private readonly ConservationCheck[][] _conservationChecks;
-    private readonly int _startPasses;
+    private readonly TickProgram _program;
+    private readonly Prefetcher? _prefetcher;
     private readonly double[] _settings;
     private readonly Wiring _wiring;
     private ScenarioPlan _plan;
@@ -33,6 +25,10 @@ public sealed class ScenarioBlock
     private int[] _measured;
 
     private MeasureAccumulator[] _accumulators;
+
+    /// <summary>The accumulators that need every tick of the current paths.</summary>
+    private MeasureAccumulator[] _accumulating = [];
+
     private TickTime _time;
 
     /// <summary>Wires bound instances, given in tick order.</summary>
@@ -41,34 +37,18 @@ public sealed class ScenarioBlock
         _time = plan.Campaign.Grid[0];
         _settings = settings;
         _instances = instances;
+        Paths = instances.Length == 0 ? 0 : instances[0].Paths;
         CellPathCount = plan.Campaign.Paths;
         _factors = new CorrelatedFactors(plan, instances, settings);
-        var wiring = plan.WiringVariants.GetWiring(settings);
-        _wiring = wiring;
-        DescribeWiringToLanes(plan, wiring);
-        _startPasses = wiring.InitialisationPasses;
-        foreach (var wire in wiring.Inputs)
-        {
-            LaneAt(wire.To).Attach(GetSourceLane(wire));
-        }
-
-        var boxes = wiring.Inboxes.ToLookup(
-            box => SharedDepth.IsClaim(instances[box.To.Instance].Kind.Ports[box.To.Port]));
-        var inboxes = boxes[false].ToLookup(box => box.To.Instance, CreateSum);
-        var claims = boxes[true].ToLookup(box => box.To.Instance, CreateSum);
-        var claimants = wiring.Phases.Where(phase => phase.Action == PhaseAction.ClaimDepth)
-            .SelectMany(phase => phase.Instances).ToHashSet();
-        _claimsDepth = [.. instances.Select((_, i) => claimants.Contains(i))];
-        _claimInboxes = [.. instances.Select((_, i) => claims[i].ToArray())];
-        _quoteInboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => IsReadByQuote(i, b)).ToArray())];
-        _inboxes = [.. instances.Select((_, i) => inboxes[i].Where(b => !IsReadByQuote(i, b)).ToArray())];
-        Phases = [.. wiring.Phases];
-        _conservationChecks = instances.Select(i => ConservationCheck.CreateAll(i).ToArray()).ToArray();
+        _wiring = plan.WiringVariants.GetWiring(settings);
+        _program = new TickProgram(plan, _wiring, instances);
+        _prefetcher = Prefetcher.Create(instances, _program.Steps);
+        DescribeWiringToLanes(plan, _wiring);
         SelectCase(plan);
     }
 
-    /// <summary>The phases of a tick, in order.</summary>
-    internal TickPhase[] Phases { get; }
+    /// <summary>The actions of a tick, in order.</summary>
+    internal IReadOnlyList<TickStep> Steps => _program.Steps;
 
     /// <summary>Number of ticks completed.</summary>
     public int TicksDone { get; private set; }
@@ -77,7 +57,7 @@ public sealed class ScenarioBlock
     public int FirstPath { get; private set; }
 
     /// <summary>Number of paths in the block, including padding.</summary>
-    public int Paths => _instances.Length == 0 ? 0 : _instances[0].Paths;
+    public int Paths { get; }
 
     /// <summary>
     /// Number of ticks between checks for non-finite values. The checks occur at fixed ticks, so they do not depend on
@@ -138,9 +118,9 @@ public sealed class ScenarioBlock
 
         // Start only assigns values, so it can be repeated. Each pass lets earlier stages read the initial values of
         // later stages.
-        for (var pass = 0; pass < _startPasses; pass++)
+        for (var pass = 0; pass < _wiring.InitialisationPasses; pass++)
         {
-            CopyDelays();
+            _program.Delays.Update();
             for (var i = 0; i < _instances.Length; i++)
             {
                 var tick = Substeps?.Includes(i) == true ? Substeps.CreateFirstTick(i, firstPath) : CreateTick(i, 0);
@@ -156,11 +136,7 @@ public sealed class ScenarioBlock
             }
         }
 
-        foreach (var check in _conservationChecks.SelectMany(l => l))
-        {
-            check.RecordOpeningBalances();
-        }
-
+        _program.Conservation.RecordOpeningBalances();
         foreach (var measure in _accumulators)
         {
             measure.Clear();
@@ -261,6 +237,11 @@ public sealed class ScenarioBlock
             throw new InvalidOperationException("A block simulates one named case. Select it with InCase.");
         }
 
+        if (TicksDone == 0)
+        {
+            _accumulating = [.. _accumulators.Where((own, i) => own.NeedsEveryTick && IsNeeded(_measured[i]))];
+        }
+
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
         {
             WorkBudget.Check();
@@ -338,18 +319,10 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>Returns the lane at an address.</summary>
-    public Lane LaneAt(LaneAddress address) => _instances[address.Instance].Lanes[address.Port][address.Item];
+    public Lane LaneAt(LaneAddress address) => _program.LaneAt(address);
 
     private FaultLocation Locate(int pathInBlock, int tick) =>
         new((int?)PathNumbers?[pathInBlock] ?? FirstPath + pathInBlock, tick, _plan.Campaign.Grid.GetStart(tick));
-
-    private void CopyDelays()
-    {
-        foreach (var (_, delay) in _delays)
-        {
-            delay.Copy();
-        }
-    }
 
     /// <summary>Checks for non-finite values, if a check is due in this tick.</summary>
     private void CheckFinite(IEnumerable<Instance> instances)
@@ -383,21 +356,18 @@ public sealed class ScenarioBlock
         }
 
         BeginTick(index);
-        foreach (var phase in Phases)
+        _prefetcher?.Refresh();
+        var steps = _program.Steps;
+        for (var step = 0; step < steps.Length; step++)
         {
-            foreach (var instance in phase.Instances)
-            {
-                Advance(phase.Action, instance, index);
-            }
+            _prefetcher?.FetchNext(step);
+            Perform(steps[step]);
         }
 
         var duration = Duration;
-        for (var i = 0; i < _measured.Length; i++)
+        foreach (var accumulator in _accumulating)
         {
-            if (IsNeeded(_measured[i]))
-            {
-                _accumulators[i].Add(duration);
-            }
+            accumulator.Add(duration);
         }
 
         AfterTick?.Invoke(index);
@@ -412,73 +382,16 @@ public sealed class ScenarioBlock
         var clock = CreateTick(0, index);
         _shocks.Apply(clock);
         _factors.Draw(clock);
-        CopyDelays();
-        Substeps?.Step(clock, _shocks, _factors, _inboxes);
+        _program.Delays.Update();
+        Substeps?.Step(clock, _shocks, _factors, _program);
     }
 
-    /// <summary>Performs the action of a phase on one instance.</summary>
-    internal void Advance(PhaseAction action, int instance, int index)
+    /// <summary>Performs one of the <see cref="Steps"/> of the tick that has begun.</summary>
+    internal void Perform(in TickStep step)
     {
-        if (action == PhaseAction.Step)
+        if (step.Action != PhaseAction.Step || Substeps?.Includes(step.Instance) != true)
         {
-            StepInstance(instance, index);
-            return;
-        }
-
-        foreach (var inbox in GetInboxes(action, instance))
-        {
-            inbox.Sum();
-        }
-
-        var component = _instances[instance].Component;
-        if (action is PhaseAction.Quote or PhaseAction.QuoteClose)
-        {
-            ((QuotingComponent)component).Quote(CreateTick(instance, index));
-        }
-        else
-        {
-            ClaimExchange.Perform(action, component, CreateTick(instance, index));
-        }
-    }
-
-    /// <summary>Returns the inboxes to sum before an action. A claim needs those of the step that follows it.</summary>
-    private InboxSum[] GetInboxes(PhaseAction action, int instance) => action switch
-    {
-        PhaseAction.Step when !_claimsDepth[instance] => _inboxes[instance],
-        PhaseAction.ClaimDepth => _inboxes[instance],
-        PhaseAction.Quote => _quoteInboxes[instance],
-        PhaseAction.PassClaims or PhaseAction.PublishClaims => _claimInboxes[instance],
-        _ => [],
-    };
-
-    private InboxSum CreateSum(InboxWires box) => new(LaneAt(box.To), [.. box.Wires.Select(GetSourceLane)], box.Shares);
-
-    private bool IsReadByQuote(int instance, InboxSum inbox) =>
-        inbox.IsStressInput && _instances[instance].Kind.IsQuoting;
-
-    /// <summary>Steps one instance. Sums its inboxes, steps its component and runs its conservation checks.</summary>
-    private void StepInstance(int instance, int index)
-    {
-        if (Substeps?.Includes(instance) == true)
-        {
-            return;
-        }
-
-        foreach (var inbox in GetInboxes(PhaseAction.Step, instance))
-        {
-            inbox.Sum();
-        }
-
-        var tick = CreateTick(instance, index);
-        _instances[instance].Component.Step(tick);
-        if (_claimsDepth[instance])
-        {
-            ClaimExchange.Confirm((IDepthClaimant)_instances[instance].Component, tick);
-        }
-
-        foreach (var check in _conservationChecks[instance])
-        {
-            check.Check(tick, CellPathCount);
+            _program.Perform(step, CreateTick(step.Key), CellPathCount);
         }
     }
 
@@ -505,47 +418,9 @@ public sealed class ScenarioBlock
             _time = _plan.Campaign.Grid[index];
         }
 
-        return new Tick(_time, FirstPath, _instances[instance].Paths, _plan.Keys[instance], _plan.SharedKey)
-        {
-            PathNumbers = PathNumbers,
-        };
+        return CreateTick(_plan.Keys[instance]);
     }
 
-    /// <summary>
-    /// Returns the lane that a reader attaches to. For a delayed wire, this is a copy of the output from before the
-    /// tick.
-    /// </summary>
-    private Lane GetSourceLane(Wire wire)
-    {
-        var lane = LaneAt(wire.From);
-        if (!wire.Delayed)
-        {
-            return lane;
-        }
-
-        if (!_delays.TryGetValue(lane, out var known))
-        {
-            known = new DelayedOutput(lane);
-            _delays.Add(lane, known);
-        }
-
-        return known.Copied;
-    }
-
-    /// <summary>The value of an output as it was before the tick.</summary>
-    private sealed class DelayedOutput
-    {
-        public DelayedOutput(Lane original)
-        {
-            Original = original;
-            Copied = Lane.State<Number>(rows: original.Rows);
-            Copied.Attach(original.Paths);
-        }
-
-        public Lane Original { get; }
-
-        public Lane Copied { get; }
-
-        public void Copy() => Original.AllRows.CopyTo(Copied.AllRows);
-    }
+    private Tick CreateTick(PhiloxKey key) =>
+        new(_time, FirstPath, Paths, key, _plan.SharedKey) { PathNumbers = PathNumbers };
 }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -57,14 +58,26 @@ public static class ScenarioFactory
     }
 
     /// <summary>
-    /// Binds instances to a cell without wiring them. A lane without a fixed number of rows (a table lane) gets as many
-    /// rows as the port that it is connected to.
+    /// Binds instances to a cell without wiring them, so that connected inputs have no memory yet. A lane without a
+    /// fixed number of rows (a table lane) gets as many rows as the port that it is connected to.
     /// </summary>
     public static void Bind(ScenarioPlan plan, double[] settings, Instance[] instances, int paddedPaths)
     {
         CreateComponents(plan, settings, instances, paddedPaths);
         StateSizeException.ThrowIfTooLarge(instances);
-        Array.ForEach(instances, instance => instance.Attach(paddedPaths));
+        var doubles = instances.Sum(instance => instance.CountBytes(paddedPaths)) / sizeof(double);
+        if (doubles > Array.MaxLength - Vec.MaxWidth)
+        {
+            throw new InsufficientMemoryException("The lanes of a block need more than 16 GiB. Use smaller blocks.");
+        }
+
+        var previous = instances.FirstOrDefault()?.Memory;
+        var memory = previous is not null && previous.Length >= doubles ? previous : new LaneMemory((int)doubles);
+        var offset = 0;
+        foreach (var instance in instances)
+        {
+            offset = instance.Attach(memory, offset, paddedPaths);
+        }
     }
 
     /// <summary>Creates the components of a cell. Their lanes then have their rows, but no memory.</summary>
@@ -107,5 +120,9 @@ public static class ScenarioFactory
         {
             LaneAt(lane).UseRowCountOf(LaneAt(template));
         }
+
+        var aliases = wiring.Inboxes.Where(box => InboxSums.IsAlias(box, LaneAt(box.To))).Select(box => box.To);
+        var borrowed = wiring.Inputs.Select(wire => wire.To).Concat(aliases).Select(LaneAt).ToHashSet();
+        Array.ForEach(instances, instance => instance.OwnLanesExcept(borrowed));
     }
 }

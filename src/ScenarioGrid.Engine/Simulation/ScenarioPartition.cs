@@ -18,7 +18,7 @@ public sealed class ScenarioPartition
     private readonly ScenarioBlock _block;
     private readonly int[] _owned;
     private readonly int[] _ownedMeasures;
-    private readonly Func<int, bool> _isOwned;
+    private readonly ILookup<int, TickStep> _stepsByPhase;
 
     /// <summary>Creates a partition at the start of a block.</summary>
     /// <param name="plan">The plan of one named case.</param>
@@ -33,11 +33,13 @@ public sealed class ScenarioPartition
         ScenarioFactory.CheckRules(plan, settings);
         _block = ScenarioFactory.StartBlock(plan, settings, ScenarioFactory.CreateInstances(plan), block, null);
         _block.CellPathCount = paths;
-        _isOwned = instance => GetOwner(instance, parts) == part;
-        _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(_isOwned)];
+        Phases = plan.WiringVariants.GetWiring(settings).Phases;
+        bool IsOwned(int instance) => GetOwner(instance, parts) == part;
+        _stepsByPhase = _block.Steps.Where(step => IsOwned(step.Instance)).ToLookup(step => step.Phase);
+        _owned = [.. Enumerable.Range(0, plan.Campaign.Instances.Count).Where(IsOwned)];
         _ownedMeasures = [.. Enumerable.Range(0, plan.Campaign.Measures.Count)
             .Where(m => plan.Reads(plan.Campaign.Measures[m])
-                && _isOwned(plan.WiringVariants.ResolveMeasure(plan.Campaign.Measures[m], settings).Instance))];
+                && IsOwned(plan.WiringVariants.ResolveMeasure(plan.Campaign.Measures[m], settings).Instance))];
     }
 
     /// <summary>Returns the index of the partition that steps an instance.</summary>
@@ -77,7 +79,7 @@ public sealed class ScenarioPartition
         values.CopyTo(_block.LaneAt(address).AllRows);
 
     /// <summary>The phases of a tick, which are the same in every partition.</summary>
-    public IReadOnlyList<TickPhase> Phases => _block.Phases;
+    public IReadOnlyList<TickPhase> Phases { get; }
 
     /// <summary>Advances this partition's instances in one phase. Every phase must be run, in order.</summary>
     public void Step(int tick, int phase)
@@ -87,9 +89,9 @@ public sealed class ScenarioPartition
             _block.BeginTick(tick);
         }
 
-        foreach (var instance in Phases[phase].Instances.Where(_isOwned))
+        foreach (var step in _stepsByPhase[phase])
         {
-            _block.Advance(Phases[phase].Action, instance, tick);
+            _block.Perform(step);
         }
 
         if (phase == Phases.Count - 1)

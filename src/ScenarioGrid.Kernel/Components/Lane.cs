@@ -10,6 +10,10 @@ namespace ScenarioGrid.Kernel.Components;
 /// A variable of a component, such as an input, a state or an output. It stores <see cref="Rows"/> doubles for each
 /// path of a block.
 /// </summary>
+/// <remarks>
+/// A tick reads about a hundred lanes of each instance, so the size of this object (48 bytes) determines the speed of
+/// a large scenario. Put new properties into <see cref="LaneTraits"/>.
+/// </remarks>
 public abstract class Lane
 {
     /// <summary>Row count of a table that is not connected, as in a component that runs in isolation.</summary>
@@ -17,9 +21,10 @@ public abstract class Lane
 
     private unsafe Vec* _first;
     private int _vectors;
-    private LaneMemory? _memory;
-    private int _rows;
-    private Lane? _rowSource;
+    private StrongBox<LaneTraits> _traits;
+
+    /// <summary>The memory that the lane keeps alive or, until it has any, the lane that determines its rows.</summary>
+    private object? _owner;
 
     private protected Lane(
         LaneKind kind, double initial, int rows, string? route, double? fallback, Aggregation aggregation)
@@ -31,39 +36,39 @@ public abstract class Lane
                 $"a lane with {rows} rows cannot be a measure, which needs one value per path", nameof(aggregation));
         }
 
-        Kind = kind;
-        Initial = initial;
-        _rows = rows;
-        Route = route;
-        Fallback = fallback;
-        Aggregation = aggregation;
+        var initialBits = BitConverter.DoubleToInt64Bits(initial);
+        _traits = new LaneTraits(kind, initialBits, rows, route, fallback is not null, aggregation).Share();
     }
 
     /// <summary>Role of the lane in its component.</summary>
-    public LaneKind Kind { get; }
+    public LaneKind Kind => _traits.Value.Kind;
 
     /// <summary>Value of every path before <see cref="Component.Start(in Tick)"/>.</summary>
-    public double Initial { get; }
+    public double Initial => BitConverter.Int64BitsToDouble(_traits.Value.InitialBits);
 
     /// <summary>
     /// Number of values per path. It is 1 unless the lane holds one value per cohort, bucket or sample.
     /// </summary>
-    public int Rows => _rowSource?.Rows ?? _rows;
+    public int Rows => _traits.Value.Rows > 0 ? _traits.Value.Rows : CountRowsOfOwner();
 
     /// <summary>True for an input or push that takes its row count from the port that it is connected to.</summary>
-    public bool IsTable { get; private protected init; }
+    public bool IsTable
+    {
+        get => _traits.Value.IsTable;
+        private protected init => Change(_traits.Value with { IsTable = value });
+    }
 
     /// <summary>
     /// Source of an input or destination of a push. The form is "slot.port", or "slot/slot.port" to follow a slot of
     /// another instance.
     /// </summary>
-    public string? Route { get; }
+    public string? Route => _traits.Value.Route;
 
     /// <summary>Value of an input whose slot is not set, or null if the slot is required.</summary>
-    public double? Fallback { get; }
+    public double? Fallback => _traits.Value.HasFallback ? Initial : null;
 
     /// <summary>Aggregation over time that turns the port into a measure.</summary>
-    public Aggregation Aggregation { get; }
+    public Aggregation Aggregation => _traits.Value.Aggregation;
 
     /// <summary>Unit of the values.</summary>
     public abstract UnitInfo Unit { get; }
@@ -90,7 +95,11 @@ public abstract class Lane
     public bool IsDriven { get; set; } = true;
 
     /// <summary>For a push, the number of pushes that its inbox adds up, including this one.</summary>
-    public int SenderCount { get; set; } = 1;
+    public int SenderCount
+    {
+        get => _traits.Value.SenderCount;
+        set => Change(_traits.Value with { SenderCount = value });
+    }
 
     /// <summary>Values of the first row, one per path.</summary>
     public unsafe Span<double> Span => new(_first, Paths);
@@ -130,7 +139,11 @@ public abstract class Lane
     /// <summary>
     /// Makes this lane use the row count of another lane. Call it before either lane is attached to memory.
     /// </summary>
-    public void UseRowCountOf(Lane other) => _rowSource = other;
+    public void UseRowCountOf(Lane other)
+    {
+        Change(_traits.Value with { Rows = 0 });
+        _owner = other;
+    }
 
     /// <summary>
     /// Attaches the lane to existing memory. Each row takes <paramref name="paths"/> doubles, and the first starts at
@@ -141,7 +154,7 @@ public abstract class Lane
         ArgumentNullException.ThrowIfNull(memory);
         ArgumentOutOfRangeException.ThrowIfNotEqual(paths % Vec.Width, 0);
         _first = (Vec*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(memory.Span.Slice(offset, paths * Rows)));
-        _memory = memory;
+        SetOwner(memory);
         _vectors = paths / Vec.Width;
         IsBorrowed = false;
     }
@@ -167,7 +180,7 @@ public abstract class Lane
         }
 
         _first = source._first;
-        _memory = source._memory;
+        SetOwner(source._owner);
         _vectors = source._vectors;
         IsBorrowed = true;
     }
@@ -276,4 +289,18 @@ public abstract class Lane
     /// and tick. The correlations of the scenario apply to each row separately.
     /// </summary>
     public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Aggregation.None);
+
+    private int CountRowsOfOwner() => ((Lane)_owner!).Rows;
+
+    private void SetOwner(object? memory)
+    {
+        if (_traits.Value.Rows == 0)
+        {
+            Change(_traits.Value with { Rows = Rows });
+        }
+
+        _owner = memory;
+    }
+
+    private void Change(LaneTraits traits) => _traits = traits == _traits.Value ? _traits : traits.Share();
 }

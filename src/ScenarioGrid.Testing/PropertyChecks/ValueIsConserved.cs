@@ -12,25 +12,19 @@ internal sealed class ValueIsConserved : ComponentProperty
     public override string? Check(TestSubject subject, int seed)
     {
         var testCase = subject.GetTrial(seed).Case;
-        ConservationCheck[] checks = [];
+        ConservationCheck? check = null;
         PropertyRun? run = null;
         run = new PropertyRun(testCase, testCase.Paths)
         {
             AfterStart = () =>
             {
-                checks = [.. ConservationCheck.CreateAll(run!.Instance)];
-                foreach (var check in checks)
-                {
-                    check.RecordOpeningBalances();
-                }
+                check = new ConservationCheck([run!.Instance]);
+                check.RecordOpeningBalances();
             },
             Stepping = (component, tick) =>
             {
                 component.Step(tick);
-                foreach (var check in checks)
-                {
-                    check.Check(tick, int.MaxValue);
-                }
+                check!.Check(instance: 0, tick, int.MaxValue);
             },
         };
         try
