@@ -19,6 +19,8 @@ return args switch
     ["survival", .. var rest] => SurvivalRun.Run(rest),
     ["critical-path", var file, .. var workers] =>
         CriticalPath.Run(file, workers is [] ? [1, 64] : Array.ConvertAll(workers, int.Parse)),
+    ["checks", var file, .. var overrides] => CheckCosts.Run(Load(file, overrides)),
+    ["draws", var file, var count] => CheckCosts.RunDraws(Load(file, []), int.Parse(count)),
     ["search", var folder] => SearchCheck.Run(folder),
     ["first-pass", var file, .. var overrides] => FirstPass.Run(Load(file, overrides)),
     ["evaluate", var file, .. var overrides] => FirstPass.Serve(Load(file, overrides)),
@@ -53,6 +55,8 @@ static int Usage()
                bench survival RUN_FOLDER... [--paths N] [--cases N] [--tactics N] [--seed N]
                                                                                           test recommendations
                bench critical-path FILE [WORKERS...]                                      bound the speed-up
+               bench checks FILE [KEY=VALUE...]                                           time each check
+               bench draws FILE COUNT                                                     time continued draws
                bench search RUN_FOLDER                                                    compare search with full run
                bench first-pass FILE [KEY=VALUE...]                                       count evaluations to a pass
                bench evaluate FILE [KEY=VALUE...]                                         serve optuna_search.py

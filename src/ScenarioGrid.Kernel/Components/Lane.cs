@@ -23,7 +23,7 @@ public abstract class Lane
     private int _vectors;
     private StrongBox<LaneTraits> _traits;
 
-    /// <summary>The memory that the lane keeps alive or, until it has any, the lane that determines its rows.</summary>
+    /// <summary>The memory that the lane keeps alive or, until it has any, the function that counts its rows.</summary>
     private object? _owner;
 
     private protected Lane(
@@ -49,7 +49,7 @@ public abstract class Lane
     /// <summary>
     /// Number of values per path. It is 1 unless the lane holds one value per cohort, bucket or sample.
     /// </summary>
-    public int Rows => _traits.Value.Rows > 0 ? _traits.Value.Rows : CountRowsOfOwner();
+    public int Rows => _traits.Value.Rows > 0 ? _traits.Value.Rows : ((Func<int>)_owner!)();
 
     /// <summary>True for an input or push that takes its row count from the port that it is connected to.</summary>
     public bool IsTable
@@ -139,11 +139,7 @@ public abstract class Lane
     /// <summary>
     /// Makes this lane use the row count of another lane. Call it before either lane is attached to memory.
     /// </summary>
-    public void UseRowCountOf(Lane other)
-    {
-        Change(_traits.Value with { Rows = 0 });
-        _owner = other;
-    }
+    public void UseRowCountOf(Lane other) => DeferRows(() => other.Rows);
 
     /// <summary>
     /// Attaches the lane to existing memory. Each row takes <paramref name="paths"/> doubles, and the first starts at
@@ -232,6 +228,18 @@ public abstract class Lane
         return state;
     }
 
+    /// <summary>Declares a state with some rows for each instance in a list slot.</summary>
+    /// <param name="list">A list of the same component that follows the slot.</param>
+    /// <param name="rowsPerItem">Number of consecutive rows for each instance.</param>
+    public static Lane<TUnit> StateTable<TUnit>(LaneList list, int rowsPerItem = 1)
+        where TUnit : IUnit
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(rowsPerItem, 1);
+        var state = State<TUnit>();
+        state.DeferRows(() => Math.Max(list.Count, 1) * rowsPerItem);
+        return state;
+    }
+
     /// <summary>Declares a state, which persists between ticks and is private to the component.</summary>
     /// <param name="initial">Value at the start of every path.</param>
     /// <param name="rows">Number of values per path.</param>
@@ -290,7 +298,11 @@ public abstract class Lane
     /// </summary>
     public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Aggregation.None);
 
-    private int CountRowsOfOwner() => ((Lane)_owner!).Rows;
+    private void DeferRows(Func<int> count)
+    {
+        Change(_traits.Value with { Rows = 0 });
+        _owner = count;
+    }
 
     private void SetOwner(object? memory)
     {

@@ -5,7 +5,7 @@ namespace ScenarioGrid.Kernel.Components;
 /// <summary>The properties of a lane that rarely change. Equal lanes share one copy, which keeps each small.</summary>
 /// <param name="Kind">The role of the lane.</param>
 /// <param name="InitialBits">The bits of the initial value, which keep the sign of a zero.</param>
-/// <param name="Rows">The number of rows, or 0 while another lane determines it.</param>
+/// <param name="Rows">The number of rows, or 0 while the wiring may still change it.</param>
 /// <param name="Route">The source or the destination, or null.</param>
 /// <param name="HasFallback">True if an input may remain unconnected. It then keeps its initial value.</param>
 /// <param name="Aggregation">The aggregation over time.</param>

@@ -264,6 +264,8 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [AttackWindow.GetTickLimit(ResolvedSeconds, blockSeconds)];
 
+    protected override void Start(in Tick tick, int i) => LenderOffers.Start();
+
     protected override void BeginTick(in Tick tick) =>
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;
 
@@ -321,19 +323,54 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     private void Borrow(in Tick tick, int i, Vec inflow)
     {
         var available = Available(i);
-        Span<LenderOffers.Offer> buffer = stackalloc LenderOffers.Offer[LenderOffers.MaxOffers];
-        var offers = LenderOffers.List(buffer, MarketPrice[i] * (1 - p.MaxLoanDiscount), i);
+        var offers = LenderOffers.List(MarketPrice[i] * (1 - p.MaxLoanDiscount), i);
         LenderOffers.Renew(i);
-        foreach (ref readonly var offer in offers)
+
+        // Better offers are taken in full, and worse ones not at all. A bisection finds the yield between them.
+        Vec lowestFull = double.PositiveInfinity;
+        Vec marginal = 0;
+        Vec marginalShare = 0;
+        while (FindMiddleYield(offers, marginal, lowestFull) is var level && (level > 0).Any)
         {
             // Only one block's sale, and the sales that keep up with a continuing theft, come before a loan.
-            var (firstBlock, wholeTick) = GetSaleLimits(tick, i, offer.Yield);
-            var unsold = available - Vec.Clamp(inflow, firstBlock, wholeTick);
-            var share = GetUsedShare(unsold, offer.Yield, offers);
+            var (firstBlock, wholeTick) = GetSaleLimits(tick, i, level);
+            var share = GetUsedShare(available - Vec.Clamp(inflow, firstBlock, wholeTick), level, offers);
+            var isFull = (level > 0) & (share >= 1);
+            var isMarginal = (level > 0) & !isFull;
+            lowestFull = Vec.Select(isFull, level, lowestFull);
+            marginal = Vec.Select(isMarginal, level, marginal);
+            marginalShare = Vec.Select(isMarginal, share, marginalShare);
+        }
+
+        foreach (ref readonly var offer in offers)
+        {
+            var share = Vec.Select(offer.Yield > marginal, 1, Vec.Where(offer.Yield >= marginal, marginalShare));
             var tokens = Vec.Where(offer.Capacity > 0, Vec.Min(share * offer.Capacity, Available(i)));
             LenderOffers.Accept(offer, tokens, GetParPrice(i), i);
             Held[i] -= tokens;
         }
+    }
+
+    /// <summary>Returns a yield that halves the range of the offers between two others, or 0 without any.</summary>
+    private static Vec FindMiddleYield(ReadOnlySpan<LenderOffers.Offer> offers, Vec above, Vec below)
+    {
+        Vec lowest = double.PositiveInfinity;
+        Vec highest = 0;
+        foreach (ref readonly var offer in offers)
+        {
+            var isBetween = (offer.Capacity > 0) & (offer.Yield > above) & (offer.Yield < below);
+            lowest = Vec.Select(isBetween, Vec.Min(offer.Yield, lowest), lowest);
+            highest = Vec.Max(Vec.Where(isBetween, offer.Yield), highest);
+        }
+
+        var middle = Vec.Where(highest > 0, lowest + 0.5 * (highest - lowest));
+        var level = Vec.Zero;
+        foreach (ref readonly var offer in offers)
+        {
+            level = Vec.Max(Vec.Where((offer.Capacity > 0) & (offer.Yield <= middle), offer.Yield), level);
+        }
+
+        return level;
     }
 
     /// <summary>Returns the share of the capacity at one yield that is used after all better offers.</summary>

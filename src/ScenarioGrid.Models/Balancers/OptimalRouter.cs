@@ -89,12 +89,16 @@ namespace ScenarioGrid.Models.Balancers;
 [MainMeasures("slippage", "backlog", "regret", "regretLoss")]
 public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 {
-    private const int RetryDraw = VenueQuotes.MaxVenues;
+    /// <summary>The most venues whose split fits on the stack.</summary>
+    private const int MaxVenuesOnStack = 32;
 
     /// <summary>Ticks per quote interval at which the mean age of the quotes is 10 % too low.</summary>
     private const double TicksPerQuoteInterval = 10;
 
     private readonly Parameters _p;
+
+    /// <summary>The memory for a split among more venues. It keeps nothing from one step to the next.</summary>
+    private Vec[]? _largeScratch;
 
     public OptimalRouter(Parameters p)
     {
@@ -301,6 +305,11 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 
     protected override void Start(in Tick tick, int i)
     {
+        if (Venues.Count > MaxVenuesOnStack)
+        {
+            _largeScratch ??= new Vec[(OptimalSplit.ScratchPerVenue + OptimalSplit.GeneralPerVenue) * Venues.Count];
+        }
+
         PublishQuote(i, hasLadders: false);
         Publish(tick, i);
 
@@ -319,11 +328,12 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
     {
         // Ladders, capacities and delay costs need the general solver, which takes more scratch memory.
         var isGeneral = Venues.HasLadders || !_p.CapacityPerBlock.IsNone || _p.Policy == SplitRule.CongestionAware;
-        Span<Vec> scratch = stackalloc Vec[OptimalSplit.ScratchPerVenue * Venues.Count];
-        Span<Vec> general = stackalloc Vec[isGeneral ? OptimalSplit.GeneralPerVenue * Venues.Count : 0];
+        var basicSize = OptimalSplit.ScratchPerVenue * Venues.Count;
+        var size = basicSize + (isGeneral ? OptimalSplit.GeneralPerVenue * Venues.Count : 0);
+        Span<Vec> scratch = _largeScratch is null ? stackalloc Vec[size] : _largeScratch;
         Settle(i);
         Venues.Refresh(i);
-        Route(new OptimalSplit(Venues.Count, scratch, general), tick, i);
+        Route(new OptimalSplit(Venues.Count, scratch[..basicSize], scratch[basicSize..size]), tick, i);
         SpotWhenSent[i] = MergedVenues.Spot[i];
         FeeWhenSent[i] = MergedVenues.Fee[i];
         MergedVenues.PublishDispersion(i, Venues.HasLadders);
@@ -414,7 +424,7 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         }
 
         var anyRetry = Recovery.Compound(probability, blocks);
-        return Vec.Where(tick.Uniform(RetryDraw, i) < anyRetry, Vec.Min(share / anyRetry, 1));
+        return Vec.Where(tick.Uniform(RoutingPolicy.RetryDraw, i) < anyRetry, Vec.Min(share / anyRetry, 1));
     }
 
     /// <summary>Cancels a share of the user orders that wait for the first block of the tick.</summary>

@@ -107,6 +107,28 @@ public class StolenFundsSaleTests
         }, iter: 30);
     }
 
+    [Fact]
+    public void A_thief_takes_the_best_offers_of_2048_lenders()
+    {
+        const int Lenders = 2048;
+        var attack = new StolenFundsSale(Fast);
+        var offers = attack.LenderOffers;
+        var harness = new Harness(attack, lists: Lenders);
+        int[] ranks = [.. Enumerable.Range(0, Lenders).Select(lender => lender * 777 % Lenders)];
+        foreach (var (lender, rank) in ranks.Index())
+        {
+            harness.Set(offers.BorrowLimit[lender], 0.9 - rank * 1e-4).Set(offers.OraclePrice[lender], Price);
+            harness.Set(offers.SupplyRoom[lender], 10).Set(offers.Lendable[lender], 1e9);
+        }
+
+        // The venue is closed, so the tokens fill the 700 best lenders and half of the next.
+        harness.Set(attack.Sales.IsUp, 0).Set(attack.Sales.Spot, Price).Set(attack.MarketPrice, Price).Start();
+        harness.Set(attack.TargetStolen, 7005 * Price).Step();
+
+        Assert.All(ranks, (rank, lender) =>
+            Assert.Equal(Math.Clamp(7005 - 10 * rank, 0, 10), Value(offers.Posted[lender]), 1e-6));
+    }
+
     [Theory]
     [InlineData(0.2, 0)]
     [InlineData(0.3, 500)]

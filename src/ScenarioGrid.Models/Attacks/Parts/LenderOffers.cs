@@ -17,7 +17,10 @@ namespace ScenarioGrid.Models.Attacks.Parts;
 public sealed class LenderOffers : Part
 {
     /// <summary>Maximum number of lenders.</summary>
-    public const int MaxLenders = 256;
+    public const int MaxLenders = 2048;
+
+    /// <summary>The memory for the offers of one step.</summary>
+    private Offer[]? _offers;
 
     /// <summary>Loan-to-value ratio of each lender, or 0 while it is closed or frozen.</summary>
     public LaneList<Fraction> BorrowLimit { get; } = Lane.Inputs<Fraction>("lenders.borrowLimit", fallback: 0);
@@ -76,13 +79,14 @@ public sealed class LenderOffers : Part
     /// <summary>Number of lenders.</summary>
     public int Count => BorrowLimit.Count;
 
-    /// <summary>The largest possible number of offers.</summary>
-    internal int MaxOffers => Count * LoanTiers.Count;
+    /// <summary>Reserves the memory for the offers, once the number of lenders is known.</summary>
+    internal void Start() => _offers ??= GC.AllocateUninitializedArray<Offer>(Count * LoanTiers.Count);
 
     /// <summary>Returns the offers that pay at least an amount per token, in the order of the lenders.</summary>
     /// <remarks>A lender's published terms do not include the previous tick's pledge and its loan yet.</remarks>
-    internal ReadOnlySpan<Offer> List(Span<Offer> buffer, Vec minYield, int i)
+    internal ReadOnlySpan<Offer> List(Vec minYield, int i)
     {
+        Span<Offer> buffer = _offers;
         var count = 0;
         for (var lender = 0; lender < Count; lender++)
         {

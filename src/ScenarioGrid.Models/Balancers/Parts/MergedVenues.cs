@@ -81,12 +81,13 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             allDown &= !venues.IsUp[v][i];
         }
 
+        var reach = FindReach(i, allDown);
         Vec totalBase = 0;
         Vec totalQuote = 0;
         Vec fees = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var isEligible = IsEligible(v, i, allDown);
+            var isEligible = IsEligible(v, i, reach);
             var quote = Vec.Where(isEligible, venues.Quote[v][i]);
             totalBase += Vec.Where(isEligible, venues.Base[v][i]);
             totalQuote += quote;
@@ -104,10 +105,10 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         Spot[i] = price;
         if (hasLadders || HasLadder[i].Any)
         {
-            PublishLadder(i, allDown);
+            PublishLadder(i, reach);
         }
 
-        PublishRefill(i, allDown);
+        PublishRefill(i, reach);
         return allDown;
     }
 
@@ -134,17 +135,18 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Spreads a claim over the venues that the next order can reach, in proportion to their depth.</summary>
     public void Claim(int i, bool isSell, Vec amount)
     {
+        var reach = FindReach(i, allDown: false);
         var totalDepth = Vec.Zero;
         for (var v = 0; v < venues.Count; v++)
         {
-            totalDepth += GetReachableDepth(v, i, isSell);
+            totalDepth += GetReachableDepth(v, i, isSell, reach);
         }
 
         var claimPerDepth = Vec.Where(totalDepth > 0, amount / totalDepth);
         for (var v = 0; v < venues.Count; v++)
         {
             Lane claim = isSell ? venues.SellClaim[v] : venues.BuyClaim[v];
-            claim[i] = claimPerDepth * GetReachableDepth(v, i, isSell);
+            claim[i] = claimPerDepth * GetReachableDepth(v, i, isSell, reach);
         }
     }
 
@@ -163,10 +165,10 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         return ClaimPorts.GetShare(granted, claimed);
     }
 
-    private Vec GetReachableDepth(int v, int i, bool isSell) =>
-        Vec.Where(IsEligible(v, i, allDown: false), venues.GetDepth(v, i, isSell));
+    private Vec GetReachableDepth(int v, int i, bool isSell, in Reach reach) =>
+        Vec.Where(IsEligible(v, i, reach), venues.GetDepth(v, i, isSell));
 
-    private void PublishRefill(int i, Mask allDown)
+    private void PublishRefill(int i, in Reach reach)
     {
         Vec weights = 0;
         Vec interval = RefillPorts.Never;
@@ -175,7 +177,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         Vec spent = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var counts = IsEligible(v, i, allDown) & (venues.BlockInterval[v][i] > 0) & (venues.RefillTime[v][i] > 0);
+            var counts = IsEligible(v, i, reach) & (venues.BlockInterval[v][i] > 0) & (venues.RefillTime[v][i] > 0);
             var ladderDepth = venues.SellDepths[v][LiquidityLadder.OnePercentIndex, i];
             var poolDepth = venues.Base[v][i] * ConstantProduct.SellDepth(1);
             var depth = Vec.Select(venues.HasLadder[v][i], ladderDepth, poolDepth);
@@ -218,41 +220,49 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         Dispersion[i] = LaneMath.Log(Vec.Max(widest, 1));
     }
 
-    /// <summary>
-    /// Returns the paths on which the next order can reach a venue. The venue must be up and, under a policy that
-    /// ignores prices, next in turn. If no venue is up, all venues count.
-    /// </summary>
-    private Mask IsEligible(int venue, int i, Mask allDown)
+    /// <summary>Finds the venues that the next order can reach.</summary>
+    private Reach FindReach(int i, Mask allDown)
     {
-        var up = venues.IsUp[venue][i];
         if (!policy.IgnoresPrices)
         {
-            return allDown | up;
+            return new Reach(allDown, NextVenue: -1.0);
         }
 
-        Vec upBefore = 0;
         Vec upCount = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var indicator = venues.IsUp[v][i].ToIndicator();
-            upBefore += v < venue ? indicator : 0;
-            upCount += indicator;
+            upCount += venues.IsUp[v][i].ToIndicator();
         }
 
         var turn = policy.Turn[i];
         turn -= upCount * Vec.Floor(turn / Vec.Max(upCount, 1));
-        return allDown | (up & Vec.Equal(upBefore, turn));
+        Vec next = -1.0;
+        for (var v = 0; v < venues.Count; v++)
+        {
+            var up = venues.IsUp[v][i];
+            next = Vec.Select(up & Vec.Equal(turn, 0), v, next);
+            turn -= up.ToIndicator();
+        }
+
+        return new Reach(allDown, next);
     }
 
+    /// <summary>
+    /// Returns the paths on which the next order can reach a venue. The venue must be up and, under a policy that
+    /// ignores prices, next in turn. If no venue is up, all venues count.
+    /// </summary>
+    private Mask IsEligible(int venue, int i, in Reach reach) =>
+        reach.AllDown | (policy.IgnoresPrices ? Vec.Equal(reach.NextVenue, venue) : venues.IsUp[venue][i]);
+
     /// <summary>Merges the ladders and constant-product pools around their mean spot price.</summary>
-    private void PublishLadder(int i, Mask allDown)
+    private void PublishLadder(int i, in Reach reach)
     {
         Mask anyLadder = false;
         Vec weights = 0;
         Vec weightedSpots = 0;
         for (var v = 0; v < venues.Count; v++)
         {
-            var isEligible = IsEligible(v, i, allDown);
+            var isEligible = IsEligible(v, i, reach);
             var isLadder = venues.HasLadder[v][i];
             anyLadder |= isEligible & isLadder;
             var poolDepth = venues.Quote[v][i] * ConstantProduct.SellDepth(1);
@@ -270,7 +280,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         depths.Clear();
         for (var v = 0; v < venues.Count; v++)
         {
-            var isEligible = anyLadder & IsEligible(v, i, allDown);
+            var isEligible = anyLadder & IsEligible(v, i, reach);
             AddDepths(depths[..Points], v, i, isEligible, price, isSell: true);
             AddDepths(depths[Points..], v, i, isEligible, price, isSell: false);
         }
@@ -307,4 +317,8 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
             depths[point] += Vec.Where(isEligible, Vec.Select(isLadder, ladderDepth, poolDepth));
         }
     }
+
+    /// <param name="AllDown">The paths on which every venue counts, because none is up.</param>
+    /// <param name="NextVenue">The index of the venue whose turn it is, or -1 if there is none.</param>
+    private readonly record struct Reach(Mask AllDown, Vec NextVenue);
 }

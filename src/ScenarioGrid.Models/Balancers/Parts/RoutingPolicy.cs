@@ -43,6 +43,9 @@ public abstract record RoutingParameters
 /// <summary>The policy by which a router splits an order: the optimal split or a heuristic.</summary>
 public sealed class RoutingPolicy(RoutingParameters p) : Part
 {
+    /// <summary>The number of the router's own draw. The venues take the others, in order.</summary>
+    internal const int RetryDraw = 32;
+
     /// <summary>Gas cost of the legs.</summary>
     public GasCost GasCost { get; } = new();
 
@@ -126,7 +129,7 @@ public sealed class RoutingPolicy(RoutingParameters p) : Part
         Span<Vec> uniforms = stackalloc Vec[split.Venues];
         for (var v = 0; v < split.Venues; v++)
         {
-            var draws = tick.Words(v, i);
+            var draws = tick.Words(v < RetryDraw ? v : v + 1, i);
             uniforms[v] = isSell ? draws.Uniform0 : draws.Uniform1;
         }
 

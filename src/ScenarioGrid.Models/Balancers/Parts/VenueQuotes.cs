@@ -9,18 +9,28 @@ namespace ScenarioGrid.Models.Balancers.Parts;
 /// A venue describes its liquidity either by the reserves of a constant-product pool or by a depth ladder. The ladder
 /// lists the input that moves the price by each of a fixed set of distances (see <see cref="LiquidityLadder"/>).
 /// </remarks>
-public sealed class VenueQuotes(RoutingParameters p) : Part
+public sealed class VenueQuotes : Part
 {
     /// <summary>Maximum number of venues.</summary>
-    public const int MaxVenues = 32;
+    public const int MaxVenues = 1024;
 
     private const int Bins = LiquidityLadder.Bins;
 
     // Each venue has a row of QuotedLadder for its spot price, followed by its sell depths and its buy depths.
     private const int QuotesPerVenue = 1 + 2 * Bins;
 
+    private readonly RoutingParameters _p;
     private bool _refreshes;
     private double _seconds;
+
+    public VenueQuotes(RoutingParameters p)
+    {
+        _p = p;
+        var keepsQuotes = p.QuoteInterval > 0;
+        QuotedBase = keepsQuotes ? Lane.StateTable<Token>(Base) : Lane.State<Token>();
+        QuotedQuote = keepsQuotes ? Lane.StateTable<Usd>(Base) : Lane.State<Usd>();
+        QuotedLadder = keepsQuotes ? Lane.StateTable<Number>(Base, QuotesPerVenue) : Lane.State<Number>();
+    }
 
     /// <summary>Base reserve of each venue.</summary>
     public LaneList<Token> Base { get; } = Lane.Inputs<Token>("venues.reserveBase");
@@ -78,14 +88,13 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public LaneList<Usd> TotalBuyClaim { get; } = Lane.Inputs<Usd>("venues.totalBuyClaim?", fallback: 0);
 
     /// <summary>Base reserves at the last refresh of the quotes.</summary>
-    public Lane<Token> QuotedBase { get; } = Lane.State<Token>(rows: p.QuoteInterval > 0 ? MaxVenues : 1);
+    public Lane<Token> QuotedBase { get; }
 
     /// <summary>Quote reserves at the last refresh of the quotes.</summary>
-    public Lane<Usd> QuotedQuote { get; } = Lane.State<Usd>(rows: p.QuoteInterval > 0 ? MaxVenues : 1);
+    public Lane<Usd> QuotedQuote { get; }
 
     /// <summary>Spot prices and depth ladders at the last refresh of the quotes.</summary>
-    public Lane<Number> QuotedLadder { get; } =
-        Lane.State<Number>(rows: p.QuoteInterval > 0 ? MaxVenues * QuotesPerVenue : 1);
+    public Lane<Number> QuotedLadder { get; }
 
     /// <summary>Number of venues.</summary>
     public int Count => Base.Count;
@@ -99,8 +108,8 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
     public void Begin(in Tick tick)
     {
         _seconds = tick.Seconds;
-        IsFresh = p.QuoteInterval <= tick.Seconds;
-        _refreshes = p.QuoteInterval > 0 && (IsFresh || tick.Index == 0 || tick.CompletesInterval(p.QuoteInterval));
+        IsFresh = _p.QuoteInterval <= tick.Seconds;
+        _refreshes = _p.QuoteInterval > 0 && (IsFresh || tick.Index == 0 || tick.CompletesInterval(_p.QuoteInterval));
         Mask hasLadder = false;
         for (var v = 0; v < Count; v++)
         {
@@ -153,10 +162,10 @@ public sealed class VenueQuotes(RoutingParameters p) : Part
                 split.SetLadder(v, ladder, 1 - Fee[v][i], isLadder & usable);
             }
 
-            if (!p.CapacityPerBlock.IsNone)
+            if (!_p.CapacityPerBlock.IsNone)
             {
                 var blocks = Vec.Select(BlockInterval[v][i] > 0, _seconds / BlockInterval[v][i], 1);
-                var maxValue = p.CapacityPerBlock * blocks * Vec.Clamp(Inclusion[v][i], 0, 1);
+                var maxValue = _p.CapacityPerBlock * blocks * Vec.Clamp(Inclusion[v][i], 0, 1);
                 split.SetLimit(v, isSell ? maxValue / Vec.Max(Spot[v][i], 1e-12) : maxValue);
             }
         }

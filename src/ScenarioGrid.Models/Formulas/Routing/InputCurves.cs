@@ -20,7 +20,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// </code>
 /// <para>Source: see <see cref="WaterFilling"/>.</para>
 /// </remarks>
-internal readonly ref struct InputCurves
+internal readonly ref struct InputCurves : IVenueOffers
 {
     /// <summary>Vectors of scratch memory per venue.</summary>
     public const int ScratchPerVenue = 2 * Bins + 2;
@@ -139,6 +139,13 @@ internal readonly ref struct InputCurves
         }
 
         return total;
+    }
+
+    /// <inheritdoc/>
+    public (Vec Input, Vec Output) TradeUntil(int venue, Vec w)
+    {
+        var input = Vec.Min(InputUntil(venue, w), _limit[venue]);
+        return (input, AmountOut(venue, input));
     }
 
     /// <summary>

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// Removing a pool whose initial price is below mu raises mu. Repeated removal therefore finds the exact active set in
 /// at most one pass per venue. With gas costs, the leg whose gain falls furthest short of its gas is dropped and the
 /// split is solved again, until every leg covers its gas. This is a heuristic, so another set of legs may earn slightly
-/// more.
+/// more. Among more than 32 venues, <see cref="LegScreening"/> first removes those that are not worth their gas.
 /// </para>
 /// <para>
 /// If any venue is a <see cref="LiquidityLadder"/> or has an input limit, <see cref="WaterFilling"/> solves the split
@@ -31,7 +31,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
 /// </remarks>
-public readonly ref struct OptimalSplit
+public readonly ref struct OptimalSplit : IVenueOffers
 {
     private readonly Span<Vec> _reserveIn;
     private readonly Span<Vec> _reserveOut;
@@ -153,6 +153,12 @@ public readonly ref struct OptimalSplit
             : poolResult;
     }
 
+    (Vec Input, Vec Output) IVenueOffers.TradeUntil(int venue, Vec w)
+    {
+        var input = InputUntil(venue, w);
+        return (input, AmountOut(venue, input));
+    }
+
     /// <summary>Returns the total output of all venues for <see cref="Amounts"/>.</summary>
     public Vec TotalOut()
     {
@@ -206,8 +212,9 @@ public readonly ref struct OptimalSplit
 
     private Vec SolvePools(Vec order, Vec gas)
     {
+        LegScreening.Apply(this, _usable, order, [gas]);
         var mu = SolvePools(order);
-        for (var pass = 1; pass < Venues; pass++)
+        for (var pass = 1; pass < Math.Min(Venues, LegScreening.FewVenues); pass++)
         {
             var (sumRoot, sumWeight) = SumActiveVenues();
             var depth = order + sumWeight;

@@ -21,7 +21,7 @@ namespace ScenarioGrid.Models.Formulas.Routing;
 /// <para>
 /// With gas costs, the gain from a leg is its output minus the output that the other venues would give for the same
 /// input in their current bins. The leg whose gain falls furthest short of its gas is dropped and the split is solved
-/// again, for as long as this improves the net output.
+/// again, for as long as this improves the net output. Many venues are first reduced by <see cref="LegScreening"/>.
 /// </para>
 /// <para>Sources: Angeris, Chitra, Evans and Boyd, "Optimal routing for constant function market makers" (2022);
 /// Diamandis, Resnick, Chitra and Angeris, "An efficient algorithm for optimal routing" (2023).</para>
@@ -119,10 +119,11 @@ internal readonly ref struct WaterFilling
     public Vec Solve(Vec order, ReadOnlySpan<Vec> gas)
     {
         Span<Vec> previousAmounts = stackalloc Vec[Venues];
+        LegScreening.Apply(Curves, Curves.Usable, order, gas);
         var w = Solve(order);
         var netOutput = NetOutput(gas);
         var done = order <= 0;
-        for (var pass = 1; pass < Venues; pass++)
+        for (var pass = 1; pass < Math.Min(Venues, LegScreening.FewVenues); pass++)
         {
             var dropped = Vec.Select(done, -1.0, WorstLeg(w, gas));
             done |= dropped < 0;
