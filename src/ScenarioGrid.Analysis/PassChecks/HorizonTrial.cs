@@ -19,7 +19,7 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     private const double MaxSpeedUp = 2;
 
     /// <summary>The case at the horizon, and at the end of the continuation.</summary>
-    public CaseRequest[] Requests => [Stated, Stated with { Continuation = Continuation }];
+    public CaseRequest[] Requests => [Inspector.CreateRequest(Case, Paths), Continue(Continuation)];
 
     /// <summary>The indices of the limits on declared losses and on means, which level off in the end.</summary>
     public IEnumerable<int> SettlingLimits => Limits.Where(limit => GetTerms(limit).All(Settles));
@@ -33,8 +33,6 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         : Continuation.Horizon;
 
     private Campaign Campaign => Inspector.Campaign;
-
-    private CaseRequest Stated => Inspector.CreateRequest(Case, Paths);
 
     private IEnumerable<int> Limits => Enumerable.Range(0, Campaign.Limits.Count);
 
@@ -70,7 +68,7 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         var creditLosses = Limits.SelectMany(GetTerms).Where(IsCreditLoss);
         var control = Continuation with { IsControl = true, OmittedTerms = [.. creditLosses] };
         var atHorizon = control with { Horizon = Campaign.Grid.Horizon };
-        return [Stated with { Continuation = atHorizon }, Stated with { Continuation = control }];
+        return [Continue(atHorizon), Continue(control)];
     }
 
     /// <summary>Returns the change of each limit, or null if the case could not be simulated.</summary>
@@ -109,6 +107,8 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
 
     /// <summary>Returns true if the completed tactic loses more than its attacker accepts.</summary>
     public bool IsRefusedByAttacker() => Inspector.IsRefusedByAttacker(Case, Inspector.Run(Requests)[^1]);
+
+    private CaseRequest Continue(Continuation continuation) => Inspector.CreateRequest(Case, Paths, continuation);
 
     private ResultPair? Run(CaseRequest[] requests) =>
         Inspector.Run(requests) is [{ Error: null } before, { Error: null } after] ? new(before, after) : null;

@@ -80,7 +80,8 @@ public sealed class AppendingRunner(Campaign campaign, ICaseRunner inner) : ICas
     {
         if (Array.Find(parts, part => part.Error is not null) is { } failed)
         {
-            return failed;
+            // The fault that is found first depends on the paths of a block, but must not depend on what was kept.
+            return appended.Known is null ? failed : inner.Run([appended.Request])[0];
         }
 
         var request = appended.Request;

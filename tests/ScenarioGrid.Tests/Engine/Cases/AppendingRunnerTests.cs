@@ -54,6 +54,26 @@ public sealed class AppendingRunnerTests : ICaseRunner, IPathValueCache
     }
 
     [Fact]
+    public void The_first_paths_of_a_continued_case_are_not_simulated_again()
+    {
+        var runner = new AppendingRunner(_campaign, this);
+        var all = new CaseRequest([], 72)
+        {
+            ContinuedCell = 0,
+            Continuation = new Continuation(Horizon: 176 * 3600, HasUnfinishedStress: true),
+            MeasuresPeaks = true,
+            KeepsPathValues = true,
+        };
+
+        foreach (var request in new[] { all, all with { Paths = 32 } })
+        {
+            Assert.Equal(CaseSimulator.Run(_campaign, request).ToBytes(), runner.Run([request])[0].ToBytes());
+        }
+
+        Assert.Equal(72, Assert.Single(_requests).Paths);
+    }
+
+    [Fact]
     public void The_values_of_the_sweep_do_not_stand_in_for_a_changed_case()
     {
         CellRunner.Run(new ScenarioPlan(_campaign), pathCache: this);
