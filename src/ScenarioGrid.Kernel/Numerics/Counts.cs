@@ -51,10 +51,17 @@ public static class Counts
     /// Returns two Poisson quantiles, each equal to that of <see cref="Poisson(Vec, Vec)"/>. This takes little longer
     /// than one, because each step of a search mostly waits for the result of the previous step.
     /// </summary>
-    public static (Vec One, Vec Other) Poisson(Vec mean, Vec uniform, Vec otherMean, Vec otherUniform) =>
-        (HasQuantile(mean, MaxSummedMean, uniform) & HasQuantile(otherMean, MaxSummedMean, otherUniform)).All
-            ? PoissonBySummation(mean, uniform, LaneMath.Exp(-mean), otherMean, otherUniform, LaneMath.Exp(-otherMean))
-            : (Poisson(mean, uniform), Poisson(otherMean, otherUniform));
+    public static (Vec One, Vec Other) Poisson(Vec mean, Vec uniform, Vec otherMean, Vec otherUniform)
+    {
+        if (!(HasQuantile(mean, MaxSummedMean, uniform) & HasQuantile(otherMean, MaxSummedMean, otherUniform)).All)
+        {
+            return (Poisson(mean, uniform), Poisson(otherMean, otherUniform));
+        }
+
+        var pZero = LaneMath.Exp(-mean);
+        var otherPZero = Vec.Equal(mean, otherMean).All ? pZero : LaneMath.Exp(-otherMean);
+        return PoissonBySummation(mean, uniform, pZero, otherMean, otherUniform, otherPZero);
+    }
 
     /// <inheritdoc cref="Poisson(Vec, Vec)"/>
     public static double Poisson(double mean, double uniform) => Poisson(new Vec(mean), new Vec(uniform))[0];

@@ -87,6 +87,7 @@ namespace ScenarioGrid.Models.Balancers;
     "policy", "slippageLimit", "quoteInterval", "capacityPerBlock", "legGas", "retryPerBlock", "userSlippageLimit",
     "userPatience")]
 [MainMeasures("slippage", "backlog", "regret", "regretLoss")]
+[SkipLocalsInit]
 public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 {
     /// <summary>The most venues whose split fits on the stack.</summary>
@@ -323,7 +324,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
 
     protected override void Quote(in Tick tick, int i) => PublishQuote(i, Venues.HasLadders);
 
-    [SkipLocalsInit]
     protected override void Step(in Tick tick, int i)
     {
         // Ladders, capacities and delay costs need the general solver, which takes more scratch memory.
@@ -336,7 +336,11 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         Route(new OptimalSplit(Venues.Count, scratch[..basicSize], scratch[basicSize..size]), tick, i);
         SpotWhenSent[i] = MergedVenues.Spot[i];
         FeeWhenSent[i] = MergedVenues.Fee[i];
-        MergedVenues.PublishDispersion(i, Venues.HasLadders);
+        if (MergedVenues.Dispersion.IsRead)
+        {
+            MergedVenues.PublishDispersion(i, Venues.HasLadders);
+        }
+
         Publish(tick, i);
     }
 
@@ -491,8 +495,28 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         Lateness[i] = Vec.Where(backlog * MergedVenues.Spot[i] > 1, BacklogWaitProduct[i] / backlog);
     }
 
-    /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
+    /// <summary>Sends the legs of one side, which are 0 in most ticks.</summary>
     private SideResult Send(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec userOrder)
+    {
+        if ((order + userOrder > 0).Any)
+        {
+            return SendOrders(split, tick, i, isSell, order, userOrder);
+        }
+
+        if (isSell)
+        {
+            Sales.Clear(i);
+        }
+        else
+        {
+            Purchases.Clear(i);
+        }
+
+        return default;
+    }
+
+    /// <summary>Sends the legs of one side, class by class, and evaluates them against the latest quotes.</summary>
+    private SideResult SendOrders(in OptimalSplit split, in Tick tick, int i, bool isSell, Vec order, Vec userOrder)
     {
         Vec sent = 0;
         Vec userSent = 0;
@@ -500,13 +524,6 @@ public sealed class OptimalRouter : QuotingComponent, IDepthRelay
         Vec squaredShares = 0;
         LaneList legs = isSell ? Sales.Order : Purchases.Order;
         split.Amounts.Clear();
-        if ((order + userOrder > 0).None)
-        {
-            legs.Set(i, split.Amounts);
-            SetSchedules(split, i, isSell, split.Amounts, default, default);
-            return default;
-        }
-
         var pacing = GetPacing(tick, i, isSell, RoutedOrders, order);
         var userPacing = GetPacing(tick, i, isSell, User, userOrder);
         var userWeight = Vec.Where(userOrder > 0, userOrder / (order + userOrder));

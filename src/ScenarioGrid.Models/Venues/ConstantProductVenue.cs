@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Trading;
 
@@ -30,6 +31,7 @@ namespace ScenarioGrid.Models.Venues;
     "liquidity", "fee", "refillTime", "arbitrage", "turnover", "tradeSize", "hurdle", "liquiditySpeed",
     "breakerThreshold", "outflowLimitPerBlock")]
 [MainMeasures("slippage", "fees", "impermanentLoss", "lossVersusRebalancing")]
+[SkipLocalsInit]
 public sealed class ConstantProductVenue : Venue
 {
     private readonly double _initialQuote;
@@ -139,8 +141,11 @@ public sealed class ConstantProductVenue : Venue
         {
             venue.LiquidityPool.Tvl[i] = 2 * Quote;
             venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
-            var loss = ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]);
-            venue.LiquidityPool.ImpermanentLoss[i] = Vec.Max(loss, 0);
+            if (venue.LiquidityPool.ImpermanentLoss.IsRead)
+            {
+                var loss = ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]);
+                venue.LiquidityPool.ImpermanentLoss[i] = Vec.Max(loss, 0);
+            }
         }
 
         public readonly void PublishLadder(int i)

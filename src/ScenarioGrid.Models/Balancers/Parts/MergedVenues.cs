@@ -135,6 +135,16 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
     /// <summary>Spreads a claim over the venues that the next order can reach, in proportion to their depth.</summary>
     public void Claim(int i, bool isSell, Vec amount)
     {
+        if (Vec.Equal(amount, 0).All)
+        {
+            for (var v = 0; v < venues.Count; v++)
+            {
+                venues.GetClaim(v, isSell)[i] = 0;
+            }
+
+            return;
+        }
+
         var reach = FindReach(i, allDown: false);
         var totalDepth = Vec.Zero;
         for (var v = 0; v < venues.Count; v++)
@@ -145,8 +155,7 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         var claimPerDepth = Vec.Where(totalDepth > 0, amount / totalDepth);
         for (var v = 0; v < venues.Count; v++)
         {
-            Lane claim = isSell ? venues.SellClaim[v] : venues.BuyClaim[v];
-            claim[i] = claimPerDepth * GetReachableDepth(v, i, isSell, reach);
+            venues.GetClaim(v, isSell)[i] = claimPerDepth * GetReachableDepth(v, i, isSell, reach);
         }
     }
 
@@ -157,9 +166,9 @@ public sealed class MergedVenues(VenueQuotes venues, RoutingPolicy policy) : Par
         var granted = Vec.Zero;
         for (var v = 0; v < venues.Count; v++)
         {
-            var claim = isSell ? venues.SellClaim[v][i] : venues.BuyClaim[v][i];
+            var claim = venues.GetClaim(v, isSell)[i];
             claimed += claim;
-            granted += claim * venues.GetShare(v, i, isSell);
+            granted += (claim > 0).Any ? claim * venues.GetShare(v, i, isSell) : claim;
         }
 
         return ClaimPorts.GetShare(granted, claimed);

@@ -171,6 +171,9 @@ public sealed class VenueQuotes : Part
         }
     }
 
+    /// <summary>Returns the router's claim on one side of a venue.</summary>
+    public Lane GetClaim(int v, bool isSell) => isSell ? SellClaim[v] : BuyClaim[v];
+
     /// <summary>Returns the router's share of the depth on one side of a venue.</summary>
     public Vec GetShare(int v, int i, bool isSell) => isSell
         ? ClaimPorts.GetShare(SellClaim[v][i], TotalSellClaim[v][i])

@@ -55,11 +55,9 @@ internal readonly record struct NoiseTraderFlow
     public Vec Draw(in RandomWords words, Vec buys, Vec sells, out Vec buy, out Vec sell)
     {
         (buys, sells) = Counts.Poisson(buys, words.Coarse0, sells, words.Coarse1);
-        var trades = buys + sells;
-        var hasTrades = (trades > 0).Any;
-        buy = hasTrades ? Sum(buys, words.Coarse2) : 0;
-        sell = hasTrades ? Sum(sells, words.Coarse3) : 0;
-        return trades;
+        buy = (buys > 0).Any ? Sum(buys, words.Coarse2) : 0;
+        sell = (sells > 0).Any ? Sum(sells, words.Coarse3) : 0;
+        return buys + sells;
     }
 
     /// <summary>Draws the total quote value of an integer number of trades, which is 0 for no trades.</summary>

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Credit;
 using ScenarioGrid.Models.Parts.Prices;
@@ -34,6 +35,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
     "Market of the borrowed token. Its price values the debt at once, without the lag of an oracle, and keepers "
     + "buy it without price impact. Maker and Liquity value their own coin at one dollar, so there it changes only "
     + "keepers' costs. Without it, the debt is in dollars.")]
+[SkipLocalsInit]
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules)
 {
     /// <summary>First random draw number that is free for the protocol's use.</summary>

@@ -39,6 +39,16 @@ public sealed class VenueLegs<TInput>(string slot) : Part
         Steady[venue][i] = schedule.Steady;
     }
 
+    /// <summary>Sends nothing to any venue.</summary>
+    public void Clear(int i)
+    {
+        for (var venue = 0; venue < Order.Count; venue++)
+        {
+            Order[venue][i] = 0;
+            SetSchedule(venue, i, default);
+        }
+    }
+
     /// <summary>Returns the input of the last legs that the venues did not fill.</summary>
     public Vec GetUnfilled(int i)
     {
@@ -52,6 +62,7 @@ public sealed class VenueLegs<TInput>(string slot) : Part
     }
 
     /// <summary>Returns the filled input and the output of the last leg sent to a venue.</summary>
-    public (Vec AmountIn, Vec AmountOut) Filled(int venue, int i) =>
-        OrderFill.Compute(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);
+    public (Vec AmountIn, Vec AmountOut) Filled(int venue, int i) => Vec.Equal(Order[venue][i], 0).All
+        ? default
+        : OrderFill.Compute(IsSale, Order[venue][i], Fill[venue][i], AveragePrice[venue][i]);
 }

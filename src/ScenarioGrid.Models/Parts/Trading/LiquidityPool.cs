@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Parts.Prices;
@@ -129,6 +130,7 @@ public enum ArbitrageTiming
 /// <param name="p">Parameters of the pool.</param>
 /// <param name="ports">Ports of the venue.</param>
 /// <param name="report">Extra measures, which all pools but the constant-product pool have.</param>
+[SkipLocalsInit]
 public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport? report = null) : Part
 {
     private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.SecondsPerYear);
@@ -276,12 +278,17 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         _flows = ports.LoadOpeningFlows(i);
         _loss = LossVersusRebalancing[i];
         var openingFees = _flows.Fees;
-        MoveLiquidity(i, ref curve, canTrade);
+        if (LiquidityProviders.LiquidityFlow.IsDriven)
+        {
+            MoveLiquidity(i, ref curve, canTrade);
+        }
+
         var baseAmount = curve.Base;
         var quote = curve.Quote;
         var net = ExecuteOrders(tick, i, ref curve, canTrade);
         net += ExecuteNoiseTrades(tick, i, ref curve, canTrade);
-        var (sold, bought, priceInGap) = ExecuteClosingSwap(tick, i, ref curve, canTrade);
+        var hasManipulator = ClosingSwap.ClosingMove.IsDriven;
+        var (sold, bought, priceInGap) = hasManipulator ? ExecuteClosingSwap(tick, i, ref curve, canTrade) : default;
         ports.NetFlow[i] = net + (bought.In - sold.Out);
         PoolImpact.Recover(tick, i, canTrade);
         if (p.ArbitrageLag == 0)
@@ -291,7 +298,11 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
 
         Publish(i, ref curve);
         report?.Publish(ports, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees - openingFees);
-        ports.AddTrades(i, sold, bought);
+        if (hasManipulator)
+        {
+            ports.AddTrades(i, sold, bought);
+        }
+
         ports.MeasureOrderFlow(tick, i);
         if ((priceInGap > 0).Any && p.ArbitrageLag != 0)
         {
@@ -636,8 +647,11 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
 
     private void MeasureMispricing(int i)
     {
-        Mispricing[i] = Vec.Abs(LaneMath.Log(ports.Spot[i] / ports.MarketPrice[i]));
-        MispricingMax[i] = Mispricing[i];
+        if (Mispricing.IsRead || MispricingMax.IsRead)
+        {
+            Mispricing[i] = Vec.Abs(LaneMath.Log(ports.Spot[i] / ports.MarketPrice[i]));
+            MispricingMax[i] = Mispricing[i];
+        }
     }
 
     /// <summary>The fills of a manipulator's swap, and the price that it leaves in a gap in liquidity, or 0.</summary>

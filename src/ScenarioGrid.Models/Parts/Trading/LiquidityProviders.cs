@@ -49,6 +49,7 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     /// <summary>Share of the pool's initial value that always remains.</summary>
     private const double MinRemainingShare = 1e-6;
 
+    private double _seconds;
     private double _smoothingWeight;
     private double _annualisedWeight;
 
@@ -74,6 +75,12 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
 
     public void Begin(in Tick tick)
     {
+        if (tick.Seconds == _seconds)
+        {
+            return;
+        }
+
+        _seconds = tick.Seconds;
         _smoothingWeight = -LaneMath.Expm1(-LaneMath.Log(2) * tick.Seconds / p.FeeYieldHalfLife);
         _annualisedWeight = _smoothingWeight / tick.Years;
     }

@@ -78,6 +78,7 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     private const double DaySeconds = 86_400;
 
     private double _cachedValue = -1;
+    private double _seconds;
     private double _baseActivity;
     private double _triggeredPerExcess;
     private double _decay;
@@ -103,10 +104,15 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
             _flow = new NoiseTraderFlow(quote, p.TradeSize, value);
         }
 
-        _decay = LaneMath.Exp(-tick.Seconds / p.ExcitationTime);
+        if (tick.Seconds != _seconds)
+        {
+            _seconds = tick.Seconds;
+            _decay = LaneMath.Exp(-tick.Seconds / p.ExcitationTime);
+            _triggeredPerExcess = p.ExcitationTime * (1 - _decay);
+            _excessPerTrade = p.Excitation / p.ExcitationTime;
+        }
+
         _baseActivity = (1 - p.Excitation) * SeasonalFactor(tick);
-        _triggeredPerExcess = p.ExcitationTime * (1 - _decay);
-        _excessPerTrade = p.Excitation / p.ExcitationTime;
     }
 
     /// <summary>

@@ -330,9 +330,12 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         var flow = SpentQuote[i] - Proceeds[i];
         TotalOrderFlow[i] += flow;
         HourlyOrderFlow[i] = hours < 1 ? (1 - hours) * HourlyOrderFlow[i] + flow : flow / hours;
-        var perDepth = 1 / Vec.Max(InitialDepthAt2Percent[i], 1);
-        FlowToDepth[i] = Vec.Abs(TotalOrderFlow[i]) * perDepth;
-        HourlyFlowToDepth[i] = Vec.Abs(HourlyOrderFlow[i]) * perDepth;
+        if (FlowToDepth.IsRead || HourlyFlowToDepth.IsRead)
+        {
+            var perDepth = 1 / Vec.Max(InitialDepthAt2Percent[i], 1);
+            FlowToDepth[i] = Vec.Abs(TotalOrderFlow[i]) * perDepth;
+            HourlyFlowToDepth[i] = Vec.Abs(HourlyOrderFlow[i]) * perDepth;
+        }
     }
 
     /// <summary>Adds trades that settle separately from the orders to the totals of this tick.</summary>
