@@ -22,7 +22,7 @@ public sealed class LargeScenarioTests
     [InlineData("policy: congestion-aware, quoteInterval: 10m")]
     public void A_sale_reaches_the_first_and_the_last_of_1024_venues(string router)
     {
-        var mean = CampaignRun.Means(Create(pools: 1024, paths: 8, router + ", legGas: 0"));
+        var mean = CampaignRun.Means(Create(pools: 1024, paths: 8, router + ", legGas: 0 gas"));
 
         Assert.True(mean("vaults.liquidated") > 1e6);
         Assert.True(mean("router.cost.pool-1") > 0);
