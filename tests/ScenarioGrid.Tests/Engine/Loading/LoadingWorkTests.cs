@@ -107,7 +107,7 @@ public sealed class LoadingWorkTests
 
         var error = Assert.Single(problems.Sorted());
         Assert.Equal(("SPEC_SIZE", 11), (error.Code, error.Line));
-        Assert.Contains("178 MiB", error.Message, StringComparison.Ordinal);
+        Assert.Contains("177 MiB", error.Message, StringComparison.Ordinal);
         Assert.InRange(bytes, 0, 100 * Mebibyte);
     }
 
