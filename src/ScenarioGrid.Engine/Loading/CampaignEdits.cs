@@ -165,7 +165,7 @@ public static class CampaignEdits
     internal static Campaign WithOverrides(this Campaign campaign, IEnumerable<string> overrides) =>
         Apply(campaign, [.. overrides]);
 
-    private static SpecMap ReadRoot(Campaign campaign)
+    internal static SpecMap ReadRoot(Campaign campaign)
     {
         var errors = new DiagnosticBag();
         return SpecReader.Read(campaign.Name, Encoding.UTF8.GetBytes(campaign.Text), errors) as SpecMap

@@ -223,7 +223,7 @@ public static class CampaignOverrides
     ];
 
     /// <summary>Expands a short name such as "vaults.cohorts" to its path in the tree, or returns null.</summary>
-    private static string? ResolvePath(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)
+    internal static string? ResolvePath(SpecMap root, Dictionary<string, SpecNode> earlierChanges, string name)
     {
         var first = name.Split('.')[0];
 

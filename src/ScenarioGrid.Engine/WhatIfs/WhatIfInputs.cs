@@ -31,6 +31,11 @@ public sealed class WhatIfInputs
     /// </summary>
     private readonly bool _isOpenGrid;
 
+    private readonly SpecMap _root;
+
+    /// <summary>The values as the campaign writes them, by their paths.</summary>
+    private readonly ILookup<string, string> _written;
+
     /// <summary>Finds the inputs of a campaign.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="start">The settings to show for a grid without a current configuration, or null for its middle.
@@ -42,6 +47,8 @@ public sealed class WhatIfInputs
         var whole = campaign.WithAllCells();
         _isOpenGrid = whole is { Current: null, Sweep.Design: Design.Grid } && whole.Sweep.Axes.Any(a => a.IsSwept);
         _complete = whole.Current is null && !_isOpenGrid ? whole.WithOverrides(["current={}"]) : whole;
+        _root = CampaignEdits.ReadRoot(_complete);
+        _written = ScenarioTree.Descend(_root).OfType<SpecScalar>().ToLookup(value => value.Path, value => value.Text);
 
         var plan = new ScenarioPlan(_complete);
         var settings = plan.Cells.Settings(_complete.Proposal ?? _complete.Current ?? 0);
@@ -189,7 +196,8 @@ public sealed class WhatIfInputs
             var parameter = shock.Kind.Parameters[index];
             var input = FromParameter(shock.Name, shock.Path, parameter, shock.Values[index]);
             var isSize = shock.Kind.Phrase?.Size is { } size ? parameter.Name == size : rank == 0;
-            var needsPlus = isSize && shock.Kind.Phrase is { RequiresSign: true } && shock.Values[index] > 0;
+            var needsPlus = isSize && shock.Kind.Phrase is { RequiresSign: true } && char.IsDigit(input.Value[0])
+                && shock.Values[index] > 0;
             var isPriceChange = isSize && shock is { MovesPrice: true, Kind.Phrase.Scale: SizeScale.RelativeChange };
             yield return input with
             {
@@ -231,7 +239,9 @@ public sealed class WhatIfInputs
     private WhatIfInput FromParameter(string owner, string path, ParameterInfo parameter, double value)
     {
         var choices = GetChoices(parameter);
-        var text = choices.Count > 0 ? choices[(int)value] : Format(parameter, value);
+        var place = CampaignOverrides.ResolvePath(_root, [], $"{path}.{parameter.Name}") ?? "";
+        var written = _written[place].FirstOrDefault(text => text.Length > 0, Format(parameter, value));
+        var text = choices.Count > 0 ? choices[(int)value] : written;
         var label = SettingLabels.Get(_complete, [owner], parameter.Name, parameter);
         return new WhatIfInput(InputGroup.Stress, $"{owner}.{parameter.Name}", label, text)
         {

@@ -44,6 +44,20 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
         ? $"the book of this campaign has no {first.Name}; start from the files of the book to create it"
         : null;
 
+    /// <summary>Returns the changes that the campaign's own proposal makes to the book, or null if it makes none.
+    /// </summary>
+    public BookComparison? FindProposal()
+    {
+        if (Campaign is not { Current: { } current, Proposal: { } proposal })
+        {
+            return null;
+        }
+
+        var plan = new ScenarioPlan(Campaign);
+        var books = BookComparison.Find(plan, plan.Cells.Settings(current), plan.Cells.Settings(proposal));
+        return books.FirstOrDefault(book => book.Lender == Instance.Name).Comparison;
+    }
+
     /// <summary>Returns the campaign with a proposal in place of its sweep and presets, or null after an error.
     /// </summary>
     /// <remarks>

@@ -498,7 +498,7 @@ public sealed class StarterCampaign
         var sweep = _proposal is null ? FormatCuts() : FormatProposal(_proposal);
         var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
         var borrowerCosts = _question.Proposal is null
-            ? "disruption: minimise lending.liquidatableAtStart.mean"
+            ? "disruption: minimise lending.liquidatableAtOnce"
             : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";
         var changesLtv = _question.Proposal?.Changes.Any(change =>
             change is { Setting.Term: BookTerm.Ltv or BookTerm.LiquidationThreshold, Current: > 0, Proposed: > 0 });

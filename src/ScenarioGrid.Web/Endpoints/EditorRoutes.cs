@@ -95,13 +95,17 @@ internal static class EditorRoutes
     private static EditorFiles? FindFiles(HttpContext http) => http.RequestServices.GetService<EditorFiles>();
 
     /// <summary>Binds a text with the files, tables and instances that the caller may read.</summary>
+    /// <remarks>The tables of an opened run need no search, and may belong to another owner.</remarks>
     internal static async Task<Campaign?> BindAsync(
-        RunCache cache, HttpContext http, byte[] text, DiagnosticBag problems)
+        RunCache cache, HttpContext http, byte[] text, DiagnosticBag problems, TableSet? ofRun = null)
     {
         // The client may have left while the request waited in the queue.
         http.RequestAborted.ThrowIfCancellationRequested();
         var yaml = Encoding.UTF8.GetString(text);
-        var tables = await cache.Source.FindTablesAsync(TableReferences.Find(yaml), http.Caller());
+        var hashes = TableReferences.Find(yaml);
+        var tables = ofRun is not null && hashes.All(hash => ofRun.Find(hash) is not null)
+            ? new TableSet(hashes.Select(hash => ofRun.Find(hash)!))
+            : await cache.Source.FindTablesAsync(hashes, http.Caller());
         var instances = FindInstances(http);
         if (FindFiles(http) is { } files)
         {

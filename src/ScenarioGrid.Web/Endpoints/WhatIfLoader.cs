@@ -6,6 +6,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
+using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Starters.Lending;
@@ -16,8 +17,9 @@ namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Builds the campaign of the page What if for one request.</summary>
 /// <remarks>
-/// It opens the source or the edited text, applies the changes to the book, and then those to the inputs. An error ends
-/// these steps, and the page shows what the earlier ones produced.
+/// It opens the source or the edited text, and writes the changes to the book and then those to the inputs into that
+/// text. The campaign is always the one that the text defines. An error ends these steps, and the page shows what the
+/// earlier ones produced.
 /// </remarks>
 internal sealed class WhatIfLoader
 {
@@ -32,8 +34,8 @@ internal sealed class WhatIfLoader
     private readonly HttpContext _http;
     private WhatIfView _view;
 
-    /// <summary>The settings that the opened run reports, if it has no current configuration.</summary>
-    private double[]? _reported;
+    /// <summary>The run that is the source, or null.</summary>
+    private OpenedRun? _run;
 
     private WhatIfLoader(RunCache cache, HttpContext http, WhatIfView view)
     {
@@ -53,11 +55,17 @@ internal sealed class WhatIfLoader
         {
             MaxFileBytes = files is null ? null : EditorFiles.MaxFileBytes,
         };
+        if (choice.AwaitsText)
+        {
+            return view;
+        }
+
         var loader = new WhatIfLoader(cache, http, view);
         try
         {
-            var campaign = loader.ChangeInputs(await loader.OpenAsync(files));
-            return loader._view with { Campaign = campaign };
+            var opened = loader.CheckFingerprint(await loader.OpenAsync(files));
+            var (text, campaign) = await loader.ChangeInputsAsync(await loader.ChangeBookAsync(opened));
+            return loader._view with { Campaign = campaign, ChangedText = text };
         }
         catch (CampaignException e)
         {
@@ -106,54 +114,87 @@ internal sealed class WhatIfLoader
         Reject($"This cannot be simulated: {problems.Sorted()[0].Message}");
 
     /// <summary>Binds the campaign of a run of any version, because a what-if computes all its figures anew.</summary>
-    private static async Task<(Campaign Campaign, double[]? Reported)> ReadRunAsync(RunRecord record)
+    private static async Task<OpenedRun> ReadRunAsync(RunRecord record)
     {
         var campaign = (await record.ReadInputsAsync()).Bind(record.Catalog);
         return campaign.Current is null && await new RunViews(record).FindReportAsync() is { ChosenCell: { } cell }
-            ? (campaign, (await RecordedResults.OpenAsync(record)).Columns.Grid.Settings(cell))
-            : (campaign, null);
+            ? new(campaign, (await RecordedResults.OpenAsync(record)).Columns.Grid.Settings(cell))
+            : new(campaign, null);
     }
 
-    private async Task<Campaign> OpenAsync(BookFiles? files)
+    private async Task<Draft> OpenAsync(BookFiles? files)
     {
         var choice = _view.Choice;
-        if (choice.EditedText is { } text)
-        {
-            return ChangeBook(await BindAsync(text));
-        }
-
         if (choice.Run is { } id && await _cache.FindAsync(_http, id) is { } run)
         {
-            var (campaign, reported) = await _cache.GetOrReadAsync(
-                run, "campaign", _http.Caller(), ReadRunAsync, _http.RequestAborted);
-            _view = _view with { Text = campaign.Text };
-            _reported = reported;
-            return ChangeBook(campaign);
+            _run = await _cache.GetOrReadAsync(run, "campaign", _http.Caller(), ReadRunAsync, _http.RequestAborted);
         }
 
-        if (choice.Run is not null || !_view.Sources.Any(source => source.Value == choice.Source))
+        if (choice.EditedText is null && _run is { Campaign: var stored })
         {
-            throw new GridException(GridErrorCode.NotFound, $"there is no source {Diagnostic.Quote(choice.Source)}");
+            _view = _view with { Text = stored.Text };
+            return new Draft(stored.Text, stored);
         }
 
-        var isExample = choice.Source.StartsWith(WhatIfChoice.ExamplePrefix, StringComparison.Ordinal);
-        if (!isExample && !BookFiles.IsCampaign(choice.Source))
-        {
-            return await BindAsync(WriteStarter(files!, choice.Source));
-        }
-
-        var bytes = isExample
-            ? ExampleCampaigns.Read(choice.Source[WhatIfChoice.ExamplePrefix.Length..])
-            : files!.ReadCampaign(choice.Source);
-        return ChangeBook(await BindAsync(Encoding.UTF8.GetString(bytes)));
+        var text = (choice.EditedText ?? ReadSource(files)).TrimStart('\ufeff').ReplaceLineEndings("\n");
+        _view = _view with { Text = text };
+        return await BindAsync(text);
     }
 
-    private async Task<Campaign> BindAsync(string text)
+    private string ReadSource(BookFiles? files)
     {
-        _view = _view with { Text = text };
+        var source = _view.Choice.Source;
+        if (_view.Choice.Run is not null || !_view.Sources.Any(listed => listed.Value == source))
+        {
+            throw new GridException(GridErrorCode.NotFound, $"there is no source {Diagnostic.Quote(source)}");
+        }
+
+        if (source.StartsWith(WhatIfChoice.ExamplePrefix, StringComparison.Ordinal))
+        {
+            return Encoding.UTF8.GetString(ExampleCampaigns.Read(source[WhatIfChoice.ExamplePrefix.Length..]));
+        }
+
+        return BookFiles.IsCampaign(source)
+            ? Encoding.UTF8.GetString(files!.ReadCampaign(source))
+            : WriteStarter(files!, source);
+    }
+
+    private async Task<Draft> BindAsync(string text)
+    {
         var problems = new DiagnosticBag();
-        return await EditorRoutes.BindAsync(_cache, _http, Encoding.UTF8.GetBytes(text), problems)
-            ?? throw new CampaignException(problems);
+        var bytes = Encoding.UTF8.GetBytes(text);
+        var campaign = await EditorRoutes.BindAsync(_cache, _http, bytes, problems, _run?.Campaign.Tables);
+        return new Draft(text, campaign ?? throw new CampaignException(problems));
+    }
+
+    /// <summary>Rejects other files than those of a link. The bound text has the hash of every file.</summary>
+    private Draft CheckFingerprint(Draft opened)
+    {
+        var fingerprint = WhatIfChoice.ComputeHash(opened.Campaign.Text);
+        if (_view.Choice.Fingerprint is { Length: > 0 } expected && expected != fingerprint)
+        {
+            _view = _view with { Book = null };
+            throw Reject("The campaign or its files have changed since this page was last used, so nothing was "
+                + "computed. Add the original files on the tab YAML, or make any edit to use the present ones.");
+        }
+
+        _view = _view with { Fingerprint = fingerprint };
+        return opened;
+    }
+
+    /// <summary>Writes the changes of a campaign into the user's text.</summary>
+    private async Task<Draft> WriteAsync(Draft draft, Campaign changed)
+    {
+        if (changed.Text == draft.Campaign.Text)
+        {
+            return draft;
+        }
+
+        // The bound description also has the notes of included files.
+        var written = await BindAsync(YamlPatch.Apply(draft.Text, draft.Campaign.Text, changed.Text));
+        return YamlPatch.Matches(written.Campaign.Text, changed.Text, ignoredKey: "description")
+            ? written
+            : throw Reject("An included file or a group of instances overrides this change. Make it on the tab YAML.");
     }
 
     /// <summary>Returns the text of a first campaign for the files of a book and the changes to it.</summary>
@@ -180,35 +221,66 @@ internal sealed class WhatIfLoader
         return StarterCampaign.Create(book, names, null, problems, question) ?? throw RejectChange(problems);
     }
 
-    private Campaign ChangeBook(Campaign campaign)
+    private async Task<Draft> ChangeBookAsync(Draft draft)
     {
-        var tab = BookChangeView.FromLenders(_view.Choice, CampaignLender.Find(campaign));
-        _view = _view with { Book = tab };
-        if (tab is not { Proposal: { } proposal, Lender: { } lender })
+        // The campaign for the files of a book was written with the changes.
+        if (_view.Book is not null)
         {
-            return tab?.Error is { } error ? throw Reject(error) : campaign;
+            return draft;
+        }
+
+        var tab = BookChangeView.FromLenders(_view.Choice, CampaignLender.Find(draft.Campaign));
+        _view = _view with { Book = tab };
+        if (tab is not { Error: null, Proposal: { } proposal, Lender: { } lender })
+        {
+            return tab?.Error is { } error ? throw Reject(error) : draft;
         }
 
         var problems = new DiagnosticBag();
-        return lender.Propose(proposal, problems) ?? throw RejectChange(problems);
+        return await WriteAsync(draft, lender.Propose(proposal, problems) ?? throw RejectChange(problems));
     }
 
-    private Campaign ChangeInputs(Campaign campaign)
+    private async Task<Draft> ChangeInputsAsync(Draft draft)
     {
-        // A change to the book is the whole proposal. Other terms would make its exact figures wrong.
-        var inputs = new WhatIfInputs(campaign, _reported);
-        var offered = inputs.All.Where(input => input.Group != InputGroup.Terms || _view.Book?.Proposal is null);
-        _view = _view with { Inputs = [.. offered] };
-        var values = _view.Choice.Inputs.IntersectBy(_view.Inputs.Select(input => input.Name), entry => entry.Key)
-            .ToDictionary();
-        _view = _view with { Settings = inputs.GetSettings(values) };
+        var inputs = new WhatIfInputs(draft.Campaign, _run?.FindReported(draft.Campaign));
+        var values = _view.Choice.Inputs;
+        _view = _view with { Inputs = inputs.All, Settings = inputs.GetSettings(values) };
+        if (values.Count == 0)
+        {
+            return draft;
+        }
+
+        if (_view.Book is { Lender: null } or { Proposal: not null })
+        {
+            _view = _view with { Choice = _view.Choice.Adopt(draft.Text), Text = draft.Text, Fingerprint = "" };
+        }
+
+        _view = _view with { Book = null };
         try
         {
-            return inputs.Apply(values);
+            var changed = await WriteAsync(draft, inputs.Apply(values));
+            var lenders = CampaignLender.Find(changed.Campaign);
+            _view = _view with { Book = BookChangeView.FromLenders(_view.Choice, lenders) };
+            return changed;
         }
         catch (CampaignException e) when (inputs.FindLabel(e.Diagnostics[0]) is { } label)
         {
             throw Reject($"{label}: {e.Diagnostics[0].Message}");
+        }
+    }
+
+    /// <summary>A text as the user writes it, and the campaign that it defines.</summary>
+    private sealed record Draft(string Text, Campaign Campaign);
+
+    /// <summary>The campaign of a run, with the settings that it reports if it has no current configuration.</summary>
+    private sealed record OpenedRun(Campaign Campaign, double[]? Reported)
+    {
+        /// <summary>Returns the reported settings, unless an edit has changed the sweep.</summary>
+        public double[]? FindReported(Campaign edited)
+        {
+            static IEnumerable<(string, double)> ListLevels(Campaign campaign) => campaign.Sweep.Axes.SelectMany(
+                axis => Enumerable.Range(0, axis.Levels), (axis, level) => (axis.Name, axis.Value(level)));
+            return Reported is not null && ListLevels(edited).SequenceEqual(ListLevels(Campaign)) ? Reported : null;
         }
     }
 }

@@ -42,6 +42,11 @@ internal static class WhatIfRoutes
                 return http.Page<WhatIfPage, WhatIfView>(view with { Error = view.Error ?? e.Message });
             }
         }).RequireRateLimiting(RequestLimits.Submit).RunInQueue();
+        app.MapPost($"{PageUrls.WhatIf}/download", async (HttpContext http, CancellationToken cancellationToken) =>
+        {
+            var choice = WhatIfChoice.Read(await http.Request.ReadFormAsync(cancellationToken));
+            return CampaignDownload.Create(await WhatIfLoader.LoadAsync(cache, http, choice));
+        }).RunInQueue();
         app.MapPost($"{PageUrls.WhatIf}/live", async (HttpContext http, CancellationToken cancellationToken) =>
         {
             var choice = WhatIfChoice.Read(await http.Request.ReadFormAsync(cancellationToken));
@@ -52,7 +57,7 @@ internal static class WhatIfRoutes
     private static async Task<IResult> StartAsync(RunCache cache, HttpContext http, WhatIfChoice choice)
     {
         // A text without other changes is submitted as it was written.
-        if (choice is { EditedText: { } text, Inputs.Count: 0, BookChanges: [] })
+        if (choice is { EditedText: { } text, Inputs.Count: 0, BookChanges: [], Fingerprint: "" })
         {
             return await EditorRoutes.RedirectToRunAsync(http, text, EditorRoutes.StartAsync(cache, http, text));
         }

@@ -25,8 +25,11 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     /// <summary>The lender, if the book belongs to a campaign.</summary>
     public CampaignLender? Lender { get; private init; }
 
-    /// <summary>The changes, or null if there are none or one is invalid.</summary>
+    /// <summary>All changes, or null if the fields have none or one is invalid.</summary>
     public BookComparison? Proposal { get; private init; }
+
+    /// <summary>The changes of the campaign's own proposal that the fields do not replace.</summary>
+    public IReadOnlyList<string> KeptChanges { get; private init; } = [];
 
     /// <summary>The value of the chosen term today, in a form that can be typed.</summary>
     public string CurrentValue { get; private init; } = "";
@@ -34,7 +37,8 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     /// <summary>The only value that can be proposed if the chosen term is a switch, and otherwise null.</summary>
     public string? OtherState { get; private init; }
 
-    public ChangeSummary? Summary => Proposal is null ? null : ChangeSummary.Create(Proposal);
+    public ChangeSummary? Summary =>
+        Error is null && (Proposal ?? Stated) is { } changes ? ChangeSummary.Create(changes) : null;
 
     public IReadOnlyList<TextTable> Reserves => ReserveTables.Create(Book);
 
@@ -54,6 +58,9 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
         }
     }
 
+    /// <summary>The campaign's own proposal for the book, or null.</summary>
+    private BookComparison? Stated { get; init; }
+
     private IReadOnlyList<CampaignLender> Lenders { get; init; } = [];
 
     private IReadOnlyList<BookSetting> Settings { get; init; } = [];
@@ -61,11 +68,11 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     /// <summary>Returns the tab for the chosen lender or else the first, or null if there is none.</summary>
     internal static BookChangeView? FromLenders(WhatIfChoice choice, IReadOnlyList<CampaignLender> lenders) =>
         lenders.OrderBy(lender => lender.Instance.Name != choice.Lender).FirstOrDefault() is { } chosen
-            ? FromBook(choice, chosen.Book) with { Lenders = lenders, Lender = chosen }
+            ? FromBook(choice, chosen.Book, chosen.FindProposal()) with { Lenders = lenders, Lender = chosen }
             : null;
 
-    /// <summary>Returns the tab for a book, with the changes applied to it.</summary>
-    internal static BookChangeView FromBook(WhatIfChoice given, PositionBook book)
+    /// <summary>Returns the tab for a book, with the changes applied to it. They join a stated proposal.</summary>
+    internal static BookChangeView FromBook(WhatIfChoice given, PositionBook book, BookComparison? stated = null)
     {
         var settings = BookSetting.List(book)
             .Where(setting => setting.IsCap || setting.Mode is not null || setting.GetValue(book) < Quantity.None)
@@ -82,14 +89,44 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
         }
 
         var changes = choice.BookChanges;
+        static string GetName(string change) => change.Split('=')[0].Trim();
+        var kept = (stated?.Changes ?? []).Select(Format).ExceptBy(changes.Select(GetName), GetName);
+        view = view with { Stated = stated, KeptChanges = [.. kept] };
         try
         {
-            return changes.Length > 0 ? view with { Proposal = ChangeParser.Parse(book, changes) } : view;
+            var proposal = changes.Length > 0 ? ChangeParser.Parse(book, view.KeptChanges.Concat(changes)) : null;
+            return view with { Proposal = proposal, Error = proposal is null ? null : FindIdleThreshold(proposal) };
         }
         catch (FormatException e)
         {
             return view with { Error = e.Message };
         }
+    }
+
+    /// <summary>Returns the error for a threshold that neither a position nor a new loan has, or null.</summary>
+    private static string? FindIdleThreshold(BookComparison proposal)
+    {
+        var book = proposal.Current.Book;
+        bool IsIdle(string asset)
+        {
+            var index = book.IndexOfAsset(asset);
+            var pledges = book.Accounts.SelectMany(account => account.Holdings)
+                .Where(holding => holding.Asset == index && holding.Supplied > 0).ToList();
+            return book.Assets[index].Supplied is null && pledges.Count > 0
+                && pledges.TrueForAll(holding => holding.Threshold is not null);
+        }
+
+        var idle = proposal.Changes.Select(change => change.Setting).FirstOrDefault(
+            setting => setting is { Term: BookTerm.LiquidationThreshold, Mode: null } && IsIdle(setting.Asset!));
+        return idle is null ? null : $"Every position in {idle.Asset} has a threshold of its own, so this change "
+            + $"reaches none. Clear it, and set the threshold cut of {idle.Asset} on the tab Inputs or YAML.";
+    }
+
+    private static string Format(BookChange change)
+    {
+        var isClosed = change is { Setting.IsCap: true, Proposed: 0 };
+        var value = isClosed ? StatedTerm.Closed : TermText.FormatValue(change.Setting, change.Proposed);
+        return $"{GetSubject(change.Setting)}.{GetTerm(change.Setting)}={value}";
     }
 
     private static string GetSubject(BookSetting setting) =>

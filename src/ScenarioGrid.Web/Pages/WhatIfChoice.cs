@@ -8,6 +8,10 @@ using ScenarioGrid.Starters.Lending;
 namespace ScenarioGrid.Web.Pages;
 
 /// <summary>The fields of the page What if. A field that is not filled in is empty.</summary>
+/// <remarks>
+/// The state of the page is the text of its campaign. The fields of Inputs and Book describe the latest edit of that
+/// text. The browser adopts the resulting text, and clears these fields, when the user edits on another tab.
+/// </remarks>
 /// <param name="Source">A file, a run after <see cref="RunPrefix"/>, or an example after <see cref="ExamplePrefix"/>.
 /// </param>
 /// <param name="Lender">The name of a lender in the campaign.</param>
@@ -20,6 +24,7 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
     internal const string ExamplePrefix = "example/";
     internal const string InputPrefix = "set.";
 
+    private const int HashBytes = 8;
     private const int MaxChanges = 32;
     private const int MaxFieldLength = 300;
 
@@ -28,6 +33,12 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
 
     /// <summary>The text of the campaign if the user has edited it, and otherwise null.</summary>
     public string? EditedText { get; private init; }
+
+    /// <summary>True if the edited text is in the fragment of the URL, which only the browser can read.</summary>
+    public bool AwaitsText { get; private init; }
+
+    /// <summary>The hash that the campaign with its files must have, or an empty text.</summary>
+    public string Fingerprint { get; private init; } = "";
 
     /// <summary>The new values of the campaign's inputs by name.</summary>
     public IReadOnlyDictionary<string, string> Inputs { get; private init; } = new Dictionary<string, string>();
@@ -55,9 +66,13 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
         }
     }
 
+    /// <summary>Returns the fields after the changes to the book have become part of a text.</summary>
+    internal WhatIfChoice Adopt(string text) => this with { EditedText = text, Changes = [], Value = "", More = "" };
+
     /// <summary>Returns the hash by which a later request shows that a text was not edited.</summary>
     internal static string ComputeHash(string text) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ReplaceLineEndings("\n"))));
+        Convert.ToHexStringLower(
+            SHA256.HashData(Encoding.UTF8.GetBytes(text.ReplaceLineEndings("\n"))), 0, HashBytes);
 
     /// <summary>Reads the fields of a query or a form.</summary>
     /// <exception cref="GridException">There are too many values, or one is too long.</exception>
@@ -84,6 +99,8 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
         {
             Tab = Get("tab"),
             EditedText = text is null || ComputeHash(text) == Get("opened") ? null : text,
+            AwaitsText = text is null && Get("edited").Length > 0,
+            Fingerprint = Get("fingerprint"),
             Inputs = inputs.ToDictionary(name => name[InputPrefix.Length..], name => ToFileSyntax(Get(name))),
             Protocol = protocol,
             Changes = ReadAll("change"),

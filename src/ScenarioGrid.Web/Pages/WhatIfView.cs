@@ -30,8 +30,42 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     /// <summary>The text of the campaign, to which the changes on the other tabs apply.</summary>
     public string Text { get; init; } = "";
 
+    /// <summary>The text with those changes, which the editor shows. It is null if they could not be made.</summary>
+    public string? ChangedText { get; init; }
+
     /// <summary>The hash of the text if it is that of the source.</summary>
-    public string OpenedHash => Choice.EditedText is null ? WhatIfChoice.ComputeHash(Text) : "";
+    public string OpenedHash => Choice is { EditedText: null, AwaitsText: false } ? WhatIfChoice.ComputeHash(Text) : "";
+
+    /// <summary>The hash of the opened campaign with its files, or null if it could not be opened.</summary>
+    public string? Fingerprint { get; init; }
+
+    /// <summary>The tab whose fields describe the latest edit, or an empty text.</summary>
+    public string EditedTab => Choice switch
+    {
+        { Inputs.Count: > 0 } => InputsTab,
+        _ when Choice.BookChanges.Length > 0 || Book is { Lender: null } => BookTab,
+        _ => "",
+    };
+
+    /// <summary>The edits on Inputs. They stay in the form while the campaign has no fields.</summary>
+    public IEnumerable<(string Name, string Value)> KeptInputs =>
+        Choice.Inputs.Select(input => (WhatIfChoice.InputPrefix + input.Key, input.Value));
+
+    /// <summary>The edits on Book, likewise.</summary>
+    public IEnumerable<(string Name, string Value)> KeptChanges =>
+    [
+        ("lender", Choice.Lender), ("subject", Choice.Subject), ("term", Choice.Term), ("value", Choice.Value),
+        ("more", Choice.More), ("protocol", Choice.Protocol == default ? "" : Choice.Protocol.ToString()),
+        .. Choice.Changes.Select(change => ("change", change)),
+    ];
+
+    /// <summary>The reason why a tab has no fields, or null if the campaign was opened.</summary>
+    public string? Obstacle => this switch
+    {
+        { Choice.AwaitsText: true } => "The campaign is in the link, and JavaScript is needed to read it.",
+        { Error: not null } => "The fields return when the error is corrected.",
+        _ => null,
+    };
 
     /// <summary>The tab of the lender's book, or null if there is no book.</summary>
     public BookChangeView? Book { get; init; }

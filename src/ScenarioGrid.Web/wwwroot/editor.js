@@ -1,24 +1,10 @@
-// The campaign editor of the page What if. It completes names from the schema, marks errors at their lines, and creates
-// links that contain the text.
+// The campaign editor of the page What if. It completes names from the schema, and marks errors at their lines.
+// It shows the text with the changes of the other tabs. The text area receives that text when the user edits it.
 (() => {
   'use strict';
   const area = document.querySelector('textarea');
-  const [tab, facts, list, share, files, inputs] = ['yaml-tab', 'facts', 'problems', 'share', 'files', 'inputs']
+  const [tab, facts, list, files, inputs] = ['yaml-tab', 'facts', 'problems', 'files', 'inputs']
     .map(id => document.getElementById(id));
-
-  // --- Text in a URL ---
-
-  const transform = async (bytes, stream) => new Uint8Array(
-    await new Response(new Blob([bytes]).stream().pipeThrough(stream)).arrayBuffer());
-  const pack = async text => {
-    const bytes = await transform(new TextEncoder().encode(text), new CompressionStream('deflate-raw'));
-    return btoa(Array.from(bytes, b => String.fromCharCode(b)).join(''))
-      .replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  };
-  const unpack = async packed => {
-    const bytes = Uint8Array.from(atob(packed.replaceAll('-', '+').replaceAll('_', '/')), c => c.charCodeAt(0));
-    return new TextDecoder().decode(await transform(bytes, new DecompressionStream('deflate-raw')));
-  };
 
   // --- Completion ---
 
@@ -151,24 +137,24 @@
 
   // --- The editor ---
 
-  const editor = CodeMirror.fromTextArea(area, {
+  const editor = CodeMirror(element => area.after(element), {
+    value: area.value,
     mode: 'yaml', lineNumbers: true, lineWrapping: false, tabSize: 2, viewportMargin: Infinity,
     gutters: ['marks', 'CodeMirror-linenumbers'],
     extraKeys: {
       'Ctrl-Space': 'autocomplete',
       Tab: e => e.somethingSelected() ? e.indentSelection('add') : e.replaceSelection('  '),
       // Tab inserts spaces, so Escape moves the focus out of the editor.
-      Esc: () => share.focus(),
+      Esc: () => document.getElementById('download').focus(),
     },
     hintOptions: { hint, completeSingle: false },
   });
   editor.getInputField().setAttribute('aria-label', area.getAttribute('aria-label') + '. Press Escape to leave the editor.');
 
+  area.hidden = true;
+
   // Lets the page update its estimates.
-  const notifyPage = () => {
-    editor.save();
-    area.dispatchEvent(new Event('input', { bubbles: true }));
-  };
+  const notifyPage = name => area.dispatchEvent(new Event(name));
 
   const create = (tag, text) => Object.assign(document.createElement(tag), { textContent: text });
 
@@ -210,7 +196,7 @@
     const remove = Object.assign(create('button', 'Remove'), { type: 'button', ariaLabel: `Remove ${name}` });
     remove.addEventListener('click', async () => {
       files.querySelector('p').textContent = await changeFile('DELETE', name);
-      notifyPage();
+      notifyPage('fileschanged');
       await check();
     });
     const item = create('li', name + ' ');
@@ -234,7 +220,7 @@
     }
     picker.value = ''; // Choosing the same file again must replace it.
     files.querySelector('p').textContent = errors.filter(Boolean).join(' ');
-    notifyPage();
+    notifyPage('fileschanged');
     await check();
   };
 
@@ -258,14 +244,20 @@
 
   // --- Validation ---
 
-  let latestRequest = 0;
+  let request;
+  let checkTimer;
   let estimateTimer;
-  const check = async () => {
-    const request = ++latestRequest;
-    clearTimeout(estimateTimer);
-    const response = await fetch('what-if/check', { method: 'POST', body: editor.getValue() });
-    const found = response.ok ? await response.json() : { problems: [{ line: 1, column: 1, text: await response.text() }] };
-    if (request !== latestRequest) return;
+  let checkCount = 0;
+
+  const post = async (url, signal) => {
+    const response = await fetch(url, { method: 'POST', body: editor.getValue(), signal })
+      .catch(() => { throw new Error('the server is not responding'); });
+    if (response.redirected || response.status === 401) throw new Error('the session has ended; reload the page');
+    if (!response.ok) throw new Error(await response.text());
+    return response;
+  };
+
+  const showCheck = found => {
     if (found.files) showFiles(found.files);
     showInputs(found.inputs || []);
     list.replaceChildren();
@@ -276,30 +268,45 @@
     const count = found.problems.length;
     facts.textContent = found.facts || (count === 1 ? 'The campaign has one error.'
       : `The campaign has ${count} errors.`);
-    if (found.facts) estimateTimer = setTimeout(async () => {
-      const response = await fetch('what-if/time', { method: 'POST', body: editor.getValue() });
-      if (response.ok && request === latestRequest) facts.textContent = `${found.facts} ${await response.text()}`;
-    }, 1200);
-    document.documentElement.dataset.checked = String(request);
   };
 
-  let checkTimer;
+  const estimateTime = async signal => {
+    const time = await post('what-if/time', signal).then(response => response.text()).catch(() => '');
+    if (!signal.aborted) facts.textContent += ` ${time}`;
+  };
+
+  const cancel = () => {
+    request?.abort();
+    [checkTimer, estimateTimer].forEach(clearTimeout);
+  };
+
+  const check = async () => {
+    cancel();
+    const { signal } = request = new AbortController();
+    const found = await post('what-if/check', signal).then(response => response.json())
+      .catch(problem => ({ problems: [], facts: `The text was not checked: ${problem.message}`, isUnchecked: true }));
+    if (signal.aborted) return;
+    showCheck(found);
+    if (found.facts && !found.isUnchecked) estimateTimer = setTimeout(estimateTime, 1200, signal);
+    document.documentElement.dataset.checked = String(++checkCount);
+  };
+
   editor.on('change', (_, change) => {
-    notifyPage();
-    clearTimeout(checkTimer);
-    checkTimer = setTimeout(check, 300);
+    if (change.origin !== 'page') {
+      area.value = editor.getValue();
+      notifyPage('edited');
+    }
+    cancel();
+    if (!tab.hidden) checkTimer = setTimeout(check, 300);
     if (change.origin === '+input' && /^[\w.]$/.test(change.text.join(''))) editor.showHint();
   });
 
-  share.hidden = false;
-  share.addEventListener('click', async () => {
-    history.replaceState(null, '', 'what-if?tab=yaml#' + await pack(editor.getValue()));
-    await navigator.clipboard?.writeText(location.href).catch(() => {});
-    share.textContent = 'The URL of this page now contains the text';
+  area.addEventListener('showtext', ({ detail: text }) => {
+    const end = { line: editor.lineCount(), ch: 0 };
+    if (text !== editor.getValue()) editor.replaceRange(text, { line: 0, ch: 0 }, end, 'page');
   });
 
   // The editor cannot measure its lines while its tab is hidden.
   tab.addEventListener('tabshown', () => { editor.refresh(); check(); });
-  if (location.hash.length > 1) unpack(location.hash.slice(1)).then(text => editor.setValue(text), check);
-  else if (!tab.hidden) check();
+  if (!tab.hidden && area.value) check();
 })();

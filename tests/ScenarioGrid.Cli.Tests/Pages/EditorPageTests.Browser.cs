@@ -74,7 +74,7 @@ public class EditorPageTests
 
     /// <summary>Replaces the first match in the editor, and leaves the cursor after the new text.</summary>
     /// <returns>The number of the edited line, counted from 1.</returns>
-    private static Task<int> ReplaceAsync(IPage page, string pattern, string text) =>
+    internal static Task<int> ReplaceAsync(IPage page, string pattern, string text) =>
         page.Locator(".CodeMirror").EvaluateAsync<int>(
             """
             ({ CodeMirror: editor }, [pattern, text]) => {

@@ -62,6 +62,7 @@ public sealed partial class WhatIfTests
         await Expect(position).ToHaveTextAsync("\u2713");
         await Expect(page.Locator("#live-map:not([aria-busy]) td.tested")).ToBeVisibleAsync();
         await Expect(size).ToBeFocusedAsync();
+        await Expect(position).ToBeInViewportAsync();
         await site.AssertHealthyAsync(page, $"what-if-{width}-{scheme}");
 
         await page.ReloadAsync();
@@ -69,5 +70,86 @@ public sealed partial class WhatIfTests
         await Expect(page).ToHaveURLAsync(new Regex("/runs/crash-01$"));
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
         await Expect(size).ToHaveAttributeAsync("data-stated", "-1 %");
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task Fields_and_the_editor_change_one_text_that_survives_a_reload_and_Back()
+    {
+        await File.WriteAllTextAsync(_folder["campaign.yaml"], Crash);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        var page = await site.OpenAsync("what-if");
+        var size = page.Locator("[id='set.price-jump.size']");
+        var position = page.Locator("#estimates:not([aria-busy]) .mark").First;
+
+        await page.GetByLabel("Search the fields").FillAsync("price change");
+        await Expect(page.Locator("#input-fields label:visible")).ToHaveCountAsync(1);
+        await size.FillAsync("-1 %");
+        await Expect(position).ToHaveTextAsync("\u2713");
+        await OpenTabAsync(page, "YAML");
+        await EditorPageTests.ReplaceAsync(page, "size: -1 %,", "size: -55 %,");
+        await Expect(position).ToHaveTextAsync("\u2717");
+        await Expect(size).ToHaveValueAsync("-55 %");
+
+        // A text with an error is kept too.
+        await EditorPageTests.ReplaceAsync(page, "^paths: 16", "paths: many");
+        await Expect(page.Locator("#error")).ToContainTextAsync("NUMBER_FORMAT");
+        await page.GetByRole(AriaRole.Link, new() { Name = "Campaigns" }).ClickAsync();
+        await Expect(page.Locator("h1")).ToHaveTextAsync("Campaigns");
+        await page.GoBackAsync();
+        await page.ReloadAsync();
+        await Expect(page.Locator("#error")).ToContainTextAsync("NUMBER_FORMAT");
+        await page.GetByText("Reset").ClickAsync();
+        await EditorPageTests.ReplaceAsync(page, "^paths: many", "paths: 16");
+        await Expect(size).ToHaveValueAsync("-55 %");
+
+        var download = await page.RunAndWaitForDownloadAsync(() => Browser.ClickMovingButtonAsync(page, "Download"));
+        Assert.Equal(Crash.Replace("-50 %", "-55 %"), await File.ReadAllTextAsync(await download.PathAsync()));
+        await Expect(position).ToHaveTextAsync("\u2717");
+        await site.AssertHealthyAsync(page, "what-if-restored");
+
+        await site.StopAsync();
+        await EditorPageTests.ReplaceAsync(page, "^paths: 16", "paths: [");
+        await Expect(page.Locator("#facts")).ToContainTextAsync("not checked");
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task A_change_to_an_added_book_survives_a_reload_but_not_the_loss_of_its_files()
+    {
+        BookCampaign.Write(_folder);
+        await using var site = await PageSite.StartAsync();
+        var page = await site.OpenAsync("what-if?source=example/reserve-fund&tab=yaml");
+        var figures = page.Locator("#figures");
+        string[] files = [_folder["positions.csv"], _folder["assets.csv"], _folder["campaign.yaml"]];
+        await page.GetByLabel("Input files").SetInputFilesAsync(files);
+        await Expect(page.Locator("#source")).ToContainTextAsync("campaign.yaml");
+        await EditorPageTests.ReplaceAsync(page, "[^]*", BookCampaign.Text);
+        await OpenTabAsync(page, "Inputs");
+        await page.Locator("[id='set.price-jump.size']").FillAsync("-30 %");
+        await OpenTabAsync(page, "Book");
+
+        // At a threshold of 78 %, the accounts with 627 to 637 WETH become liquidatable.
+        await page.Locator("#term").SelectOptionAsync("liquidationThreshold");
+        await page.Locator("#value").FillAsync("78 %");
+        await Expect(figures).ToContainTextAsync("$3M of debt in 3 accounts");
+        await Expect(page).ToHaveURLAsync(new Regex("fingerprint.*value=78"));
+        await page.ReloadAsync();
+        await Expect(figures).ToContainTextAsync("$3M of debt in 3 accounts");
+        await page.Locator("#value").FillAsync("");
+        await Expect(figures).Not.ToContainTextAsync("3 accounts");
+        await Expect(page.Locator("[id='set.price-jump.size']")).ToHaveValueAsync("-30 %");
+        await site.AssertHealthyAsync(page, "what-if-own-book");
+
+        await site.Client.DeleteAsync("/what-if/files/positions.csv");
+        await page.ReloadAsync();
+        await Expect(page.Locator("#error")).ToContainTextAsync("'positions.csv' is not among the input files");
+        await Expect(figures).ToHaveCountAsync(0);
+    }
+
+    private static async Task OpenTabAsync(IPage page, string name)
+    {
+        await Expect(page.Locator("[inert]")).ToHaveCountAsync(0);
+        await page.GetByLabel("Tabs").GetByText(name).ClickAsync();
     }
 }
