@@ -66,10 +66,10 @@ public sealed class StoredReport
         cell => cell.Value.FindCode<StatusReason>("reason")
             ?? StoredStatus.FindReason(cell.Value.FindText("verdict")) ?? StatusReason.Unfinished);
 
-    /// <summary>Returns the verdict of each limit of a configuration in its worst case, or null where it has none.
+    /// <summary>Returns each limit of a configuration in its worst case. It is empty unless the report has it.
     /// </summary>
-    public IReadOnlyList<Verdict?> ListMarks(long cell) =>
-        [.. ListCells().GetValueOrDefault(cell).FindItems("limits").Select(limit => limit.FindCode<Verdict>("mark"))];
+    public IReadOnlyList<StoredLimit> ListLimits(long cell) =>
+        [.. ListCells().GetValueOrDefault(cell).FindItems("limits").Select(ReadLimit)];
 
     /// <summary>Returns the verdict of the run and its findings.</summary>
     /// <param name="reason">The reason for the run's status.</param>
@@ -135,6 +135,14 @@ public sealed class StoredReport
 
     internal Dictionary<long, JsonElement> ListCells() => Json.FindItems("cells")
         .DistinctBy(cell => cell.FindNumber("cell")).ToDictionary(cell => (long)(cell.FindNumber("cell") ?? -1));
+
+    private static StoredLimit ReadLimit(JsonElement json)
+    {
+        var unknown = json.FindFlag("isInfinite") == true ? double.PositiveInfinity : double.NaN;
+        return new StoredLimit(
+            json.FindNumber("value") ?? unknown, json.FindCode<Verdict>("mark"), json.FindText("source"),
+            json.FindText("stressCaseLabel"), json.FindFlag("isMedian") == true, json.FindFlag("isPartial") == true);
+    }
 
     private static Finding? ReadFinding(JsonElement json)
     {

@@ -3,27 +3,48 @@ using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Reporting.Comparisons;
 
-/// <summary>
-/// Finds the differences in settings, sweeps, objectives and limits between two campaigns, regardless of the order and
-/// layout of their files.
-/// </summary>
+/// <summary>Finds the differences between two campaigns, regardless of the order and layout of their files.</summary>
+/// <remarks>
+/// The texts are compared value by value, so that no key can be overlooked. The stored settings add the defaults.
+/// </remarks>
 public static class CampaignComparison
 {
     /// <summary>Maximum number of levels that are listed individually.</summary>
     private const int MaxLevelsListed = 8;
 
     /// <summary>Returns the settings that differ.</summary>
-    public static IReadOnlyList<SettingDifference> Compare(KnownSettings from, KnownSettings to)
+    public static IReadOnlyList<SettingDifference> Compare(KnownSettings from, KnownSettings to) =>
+    [
+        .. CompareScenarios(from, to, settings => settings.Scenario, settings => settings.Scenario),
+        .. CompareQuestions(from, to),
+    ];
+
+    /// <summary>Returns the differences in the scenario, after a function has adjusted each side.</summary>
+    internal static List<SettingDifference> CompareScenarios(
+        KnownSettings from, KnownSettings to, Func<RunSettings, IReadOnlyDictionary<string, string>> readFrom,
+        Func<RunSettings, IReadOnlyDictionary<string, string>> readTo)
     {
-        static Dictionary<string, string> Merge(RunSettings settings)
+        List<SettingDifference> Find(RunSettings before, RunSettings after) =>
+            SettingDifference.Find(readFrom(before), readTo(after));
+
+        var stated = from.Stated is null || to.Stated is null ? null : Find(from.Stated, to.Stated);
+        if (from.Stored is not { } first || to.Stored is not { } second)
         {
-            var all = settings.Scenario.ToDictionary();
-            settings.Questions.ToList().ForEach(question => all[question.Key] = question.Value);
-            return all;
+            return stated ?? Find(from.Fullest, to.Fullest);
         }
 
-        return SettingDifference.Find(Merge(from.InCommonWith(to)), Merge(to.InCommonWith(from)));
+        // One file may state the value that the other has by default.
+        bool IsDefault(SettingDifference setting) => (setting.From is null || setting.To is null)
+            && first.Scenario.ContainsKey(setting.Name) && second.Scenario.ContainsKey(setting.Name);
+        var others = (stated ?? []).Where(setting => !IsDefault(setting));
+        return [.. Find(first, second).UnionBy(others, setting => setting.Name)];
     }
+
+    /// <summary>Returns the differences outside the scenario, such as in the sweep, the costs or the limits.</summary>
+    internal static List<SettingDifference> CompareQuestions(KnownSettings from, KnownSettings to) =>
+        from.Stated is { } first && to.Stated is { } second
+            ? SettingDifference.Find(first.Questions, second.Questions)
+            : SettingDifference.Find(from.Fullest.Questions, to.Fullest.Questions);
 
     /// <summary>Formats the sweep, the uncertainties, the objectives and the limits of a campaign.</summary>
     internal static Dictionary<string, string> DescribeQuestions(Campaign campaign)

@@ -22,10 +22,9 @@ public sealed record CellComparison(IReadOnlyList<SettingDifference> Settings, C
         ComparedCell from, KnownSettings fromRun, ComparedCell to, KnownSettings toRun,
         IReadOnlyList<ChangeLimit> limits)
     {
-        var settings = SettingDifference.Find(
-            SettingsText.Format(fromRun.InCommonWith(toRun), from),
-            SettingsText.Format(toRun.InCommonWith(fromRun), to));
-        var hasSameSettings = settings.Count == 0;
-        return new CellComparison(settings, ChangeAssessment.Compute(from, to, limits, hasSameSettings));
+        var settings = CampaignComparison.CompareScenarios(
+            fromRun, toRun, run => SettingsText.Format(run, from), run => SettingsText.Format(run, to));
+        var assessment = ChangeAssessment.Compute(from, to, limits, haveSameSettings: settings.Count == 0);
+        return new CellComparison([.. settings, .. CampaignComparison.CompareQuestions(fromRun, toRun)], assessment);
     }
 }

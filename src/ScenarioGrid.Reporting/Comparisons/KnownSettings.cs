@@ -5,10 +5,10 @@ namespace ScenarioGrid.Reporting.Comparisons;
 /// <param name="CampaignText">The text of its campaign file, or null if that is lost.</param>
 public sealed record KnownSettings(RunSettings? Stored, string? CampaignText)
 {
-    /// <summary>Returns the settings in a form that another run has too. Today's defaults never replace a run's own.
+    /// <summary>The values that the campaign file states, or null if that is lost.</summary>
+    public RunSettings? Stated { get; } = CampaignText is null ? null : StatedSettings.Read(CampaignText);
+
+    /// <summary>The stored settings or, without them, the stated ones. Today's defaults never replace a run's own.
     /// </summary>
-    public RunSettings InCommonWith(KnownSettings other) =>
-        CampaignText is null || (Stored is not null && other.Stored is not null)
-            ? Stored!
-            : RunSettings.FromText(CampaignText);
+    public RunSettings Fullest => Stored ?? Stated!;
 }

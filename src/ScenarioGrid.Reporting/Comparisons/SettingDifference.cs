@@ -6,7 +6,8 @@ namespace ScenarioGrid.Reporting.Comparisons;
 /// <param name="To">The other formatted value, or null if the other side has no such setting.</param>
 public sealed record SettingDifference(string Name, string? From, string? To)
 {
-    internal static List<SettingDifference> Find(Dictionary<string, string> from, Dictionary<string, string> to) =>
+    internal static List<SettingDifference> Find(
+        IReadOnlyDictionary<string, string> from, IReadOnlyDictionary<string, string> to) =>
     [
         .. from.Keys.Union(to.Keys)
             .Select(name => new SettingDifference(name, from.GetValueOrDefault(name), to.GetValueOrDefault(name)))

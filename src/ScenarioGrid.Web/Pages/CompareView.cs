@@ -46,6 +46,8 @@ public sealed class CompareView : IPageView
             .Select(CreateSettingRow),
     ];
 
+    public IReadOnlyList<ComparedLimit> Limits => field ??= [.. JudgedLimit.Pair(_baseline.Limits, _candidate.Limits)];
+
     public IReadOnlyList<MeasureRow> Measures => field ??=
     [
         .. CellComparison.Compare(_baseline.Cell!, _baseline.Settings, _candidate.Cell!, _candidate.Settings, [])
@@ -69,7 +71,7 @@ public sealed class CompareView : IPageView
             return ConfigurationText.FormatValue(grid.Axes[position], grid.Settings(cell.Result.Cell)[position]);
         }
 
-        var texts = SettingsText.Format(run.Settings.InCommonWith(run.Settings), cell);
+        var texts = SettingsText.Format(run.Settings.Fullest, cell);
         var names = setting.Members?.Select(member => member.Name) ?? [setting.Name];
         var values = names.Select(name => texts.GetValueOrDefault(name, NotSet)).Distinct().ToList();
         return values is [var common] ? Figures.WithDollarSign(common) : "differs by instance";
@@ -77,15 +79,10 @@ public sealed class CompareView : IPageView
 
     private static Outcome CreateOutcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)
     {
-        var applicable = run.Columns.Limits.Index().Where(limit => limit.Item.Is(measure.Measure, measure.Statistic))
-            .ToList();
-        var limits =
-            from limit in applicable
-            let text = $"{limit.Item.Symbol} {Figures.FormatExact(limit.Item.Limit!.Value, measure.Unit)}"
-            select (text, run.Limits.ElementAtOrDefault(limit.Index) ?? new BadgeView("not stored"));
-        double[] bounds = [.. applicable.Select(limit => limit.Item.Limit!.Value)];
+        var applicable = run.Columns.Limits.Where(limit => limit.Is(measure.Measure, measure.Statistic));
+        double[] bounds = [.. applicable.Select(limit => limit.Limit!.Value)];
         var value = Figures.FormatPrecise(estimate.Value, measure.Unit, bounds);
-        return new Outcome(value, Figures.FormatInterval(estimate, measure.Unit, bounds), limits);
+        return new Outcome(value, Figures.FormatInterval(estimate, measure.Unit, bounds));
     }
 
     private ValueRow CreateSettingRow(SettingColumn setting) => new(
@@ -112,5 +109,5 @@ public sealed class CompareView : IPageView
     public sealed record MeasureRow(
         string Label, IEnumerable<(string Run, Outcome Outcome)> Outcomes, ChangeView Change, string ChangeInterval);
 
-    public sealed record Outcome(string Value, string Interval, IEnumerable<(string Text, BadgeView Verdict)> Limits);
+    public sealed record Outcome(string Value, string Interval);
 }

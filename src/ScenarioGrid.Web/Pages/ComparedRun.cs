@@ -1,6 +1,5 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Records;
-using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Comparisons;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Records;
@@ -21,8 +20,8 @@ internal sealed record ComparedRun(
     /// <summary>The verdict of the cell, or null if it is not known.</summary>
     public BadgeView? Verdict { get; private init; }
 
-    /// <summary>The verdict of each limit in the cell's worst case. It is empty if they are not known.</summary>
-    public IReadOnlyList<BadgeView> Limits { get; private init; } = [];
+    /// <summary>The limits of the cell.</summary>
+    public IReadOnlyList<JudgedLimit> Limits { get; private init; } = [];
 
     /// <summary>Reads a run.</summary>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
@@ -37,21 +36,11 @@ internal sealed record ComparedRun(
             : null;
         var headline = report?.Title ?? VerdictText.Label(record.Reason);
         var version = record.IsOfThisVersion ? "" : $" ({VerdictText.DescribeVersion(record.Manifest.Engine)})";
-        var run = new ComparedRun(record.Id, results.Columns, await views.GetSettingsAsync(), headline + version, cell);
-        return report is null || !report.ListReasons().TryGetValue(number, out var reason) ? run : run with
+        var hasReason = (report?.ListReasons() ?? []).TryGetValue(number, out var reason);
+        return new ComparedRun(record.Id, results.Columns, await views.GetSettingsAsync(), headline + version, cell)
         {
-            Verdict = BadgeView.FromReason(reason),
-            Limits = [.. report.ListMarks(number).Select(mark => CreateBadge(mark, reason))],
+            Verdict = hasReason ? BadgeView.FromReason(reason) : null,
+            Limits = cell is null ? [] : JudgedLimit.List(cell, report),
         };
     }
-
-    /// <summary>Returns the verdict of a limit. One that is met is no pass while a check of its cell is open.</summary>
-    private static BadgeView CreateBadge(Verdict? mark, StatusReason cell) => mark switch
-    {
-        Engine.Statistics.Verdict.Fail => BadgeView.FromReason(StatusReason.Breach),
-        Engine.Statistics.Verdict.Pass when cell.GetStatus() is RunStatus.Pass or RunStatus.Fail =>
-            BadgeView.FromReason(StatusReason.Checked),
-        _ => BadgeView.FromReason(
-            cell.GetStatus() is RunStatus.Pass or RunStatus.Fail ? StatusReason.Inconclusive : cell),
-    };
 }

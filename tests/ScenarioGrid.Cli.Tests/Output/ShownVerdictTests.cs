@@ -29,7 +29,7 @@ public sealed class ShownVerdictTests : IDisposable
         var compared = await ComparedRun.ReadAsync(FolderRecord.Open(Run, BuiltInComponents.Catalog));
         var badge = BadgeView.FromReason(reasons == "hidden-loss" ? StatusReason.HiddenLoss : StatusReason.Checked);
         Assert.Equal(badge, compared.Verdict);
-        Assert.Equal([badge], compared.Limits.Distinct());
+        Assert.Equal([badge], compared.Limits.Select(limit => BadgeView.FromReason(limit.Reason)).Distinct());
     }
 
     [Fact]

@@ -49,8 +49,8 @@ internal static class CompareCommand
             var other = Split(parsed.GetValue(to)!);
             var fromRun = await from.ReadAsync(parsed, baseline.Run, terminal, stop);
             var toRun = baseline.Run == other.Run ? fromRun : await from.ReadAsync(parsed, other.Run, terminal, stop);
-            var (fromCell, fromSettings) = await ReadAsync(fromRun, baseline.Cell);
-            var (toCell, toSettings) = await ReadAsync(toRun, other.Cell);
+            var (fromCell, fromSettings, fromLimits) = await ReadAsync(fromRun, baseline.Cell);
+            var (toCell, toSettings, toLimits) = await ReadAsync(toRun, other.Cell);
             var problems = new DiagnosticBag();
             var changeLimits = (parsed.GetValue(limits) ?? [])
                 .Select(text => ChangeLimit.Parse(text, toCell.Columns, problems)).ToList();
@@ -68,13 +68,14 @@ internal static class CompareCommand
             }
 
             var comparison = CellComparison.Compare(fromCell, fromSettings, toCell, toSettings, changeLimits!);
+            ComparedLimit[] judged = [.. JudgedLimit.Pair(fromLimits, toLimits)];
             if (parsed.GetValue(output) == "table")
             {
-                Print(comparison, Title(baseline.Run, fromCell), Title(other.Run, toCell), terminal);
+                Print(comparison, judged, Title(baseline.Run, fromCell), Title(other.Run, toCell), terminal);
             }
             else
             {
-                Write(comparison, parsed.GetValue(output)!, terminal);
+                Write(comparison, judged, parsed.GetValue(output)!, terminal);
             }
 
             FolderRecord[] runs = [.. new[] { fromRun, toRun }.Distinct()];
@@ -141,7 +142,7 @@ internal static class CompareCommand
             : (name[..colon], name[(colon + 1)..]);
     }
 
-    private static async Task<(ComparedCell Cell, KnownSettings Settings)> ReadAsync(FolderRecord run, string cell)
+    private static async Task<Side> ReadAsync(FolderRecord run, string cell)
     {
         if (run.Manifest.DisputedCells > 0)
         {
@@ -175,13 +176,15 @@ internal static class CompareCommand
                 + $"{result.Paths} paths, so every difference is undecided; run the campaign with --exhaustive"));
         }
 
-        return (compared, await views.GetSettingsAsync());
+        var report = results.Columns.Limits.Count == 0 ? null : await views.FindReportAsync();
+        return new Side(compared, await views.GetSettingsAsync(), JudgedLimit.List(compared, report));
     }
 
     private static string Title(string run, ComparedCell cell) =>
         string.Create(CultureInfo.InvariantCulture, $"{run}:{cell.Result.Cell}");
 
-    private static void Print(CellComparison comparison, string from, string to, Terminal terminal)
+    private static void Print(
+        CellComparison comparison, ComparedLimit[] judged, string from, string to, Terminal terminal)
     {
         if (comparison.Settings.Count == 0)
         {
@@ -193,9 +196,16 @@ internal static class CompareCommand
                 [.. comparison.Settings.Select(s => (IReadOnlyList<TextValue>)[s.Name, s.From ?? "-", s.To ?? "-"])]);
         }
 
+        if (judged.Length > 0)
+        {
+            Terminal.WriteLine();
+            terminal.WriteTable(["LIMIT, AS JUDGED", from, to], [.. judged.Select(CreateRow)]);
+        }
+
         Terminal.WriteLine();
+        var title = judged.Length > 0 ? "MEASURE, IN THE BASE CASE" : "MEASURE";
         terminal.WriteTable(
-            ["MEASURE", from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(CreateRow)]);
+            [title, from, to, "DIFFERENCE", "95 % INTERVAL", ""], [.. comparison.Measures.Select(CreateRow)]);
         if (comparison.Limits.Count > 0)
         {
             Terminal.WriteLine();
@@ -204,6 +214,19 @@ internal static class CompareCommand
                     (IReadOnlyList<TextValue>)[l.Text, OutcomePrinter.FormatVerdict(l.Verdict)])]);
         }
     }
+
+    private static IReadOnlyList<TextValue> CreateRow(ComparedLimit limit) =>
+        [limit.Label, Describe(limit.From), Describe(limit.To)];
+
+    private static TextValue Describe(JudgedLimit? limit) => limit switch
+    {
+        null => "no limit",
+        { Figure: null } => limit.ValueText,
+        { VerdictText: var verdict } => verdict with
+        {
+            Text = $"{verdict.Text}: {limit.ValueText} (limit {limit.Condition}; {limit.Case})",
+        },
+    };
 
     private static IReadOnlyList<TextValue> CreateRow(ComparedMeasure measure) =>
     [
@@ -222,7 +245,7 @@ internal static class CompareCommand
         _ => new(measure.ChangeText),
     };
 
-    private static void Write(CellComparison comparison, string output, Terminal terminal)
+    private static void Write(CellComparison comparison, ComparedLimit[] judged, string output, Terminal terminal)
     {
         using var rows = new RowWriter(Console.Out, output, Columns, terminal);
         foreach (var (name, from, to) in comparison.Settings)
@@ -236,9 +259,18 @@ internal static class CompareCommand
                 m.Difference.Low, m.Difference.High, m.ChangeText]);
         }
 
+        foreach (var (_, from, to) in judged)
+        {
+            var name = (to ?? from)!.Column.Text;
+            var verdict = $"{from?.VerdictText.Text} -> {to?.VerdictText.Text}".Trim();
+            rows.Add(["judged", name, from?.Figure?.Value, to?.Figure?.Value, null, null, null, verdict]);
+        }
+
         foreach (var limit in comparison.Limits)
         {
             rows.Add(["limit", limit.Text, null, null, null, null, null, limit.Verdict.ToString().ToLowerInvariant()]);
         }
     }
+
+    private sealed record Side(ComparedCell Cell, KnownSettings Settings, IReadOnlyList<JudgedLimit> Limits);
 }
