@@ -1,13 +1,15 @@
 using ScenarioGrid.Kernel.Units;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Tracing;
 
 namespace ScenarioGrid.Reporting.Charts;
 
-/// <summary>The charts of one path: the prices that moved and the losses, with marks for its events.</summary>
+/// <summary>The charts of one path: prices, limited values and losses, with marks for its events.</summary>
 public static class PathChart
 {
     private const int MaxNamedLosses = 5;
     private const int MaxPrices = 3;
+    private const int MaxAssessed = 3;
 
     /// <summary>The number of periods of the horizon whose events share a mark.</summary>
     private const int Periods = 20;
@@ -23,6 +25,16 @@ public static class PathChart
             yield return new Chart(
                 $"price-{name}", $"Price of {name}", "The numbers refer to the timeline.",
                 [new CartesianPlot(time, axis, [CreateLine(path, "Price", price.Values, 0)]) { Marks = marks }]);
+        }
+
+        foreach (var (instance, port, values) in path.Assessed.Take(MaxAssessed))
+        {
+            var name = path.System[instance].Name;
+            var label = Prose.Capitalise(port.DisplayName);
+            var axis = ChartAxis.Create("", port.Unit, values);
+            yield return new Chart(
+                $"measure-{name}-{port.Name}", $"{label}, {name}", "The numbers refer to the timeline.",
+                [new CartesianPlot(time, axis, [CreateLine(path, label, values, 0)]) { Marks = marks }]);
         }
 
         var losses = new CartesianPlot(time, ChartAxis.Create("Loss", Usd.Info, []), ListLosses(path));

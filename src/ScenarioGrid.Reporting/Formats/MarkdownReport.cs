@@ -16,8 +16,9 @@ internal sealed partial class MarkdownReport : ReportFormat
 
     public override void Write(ReportData data, Stream to)
     {
-        const string Opening = "These are model results for the scenario below, not a forecast. Each limit is shown in "
-            + "its worst tested case: ✓ holds at 95% confidence, ✗ is breached, and ? is open.";
+        const string Opening = "These are model results for the scenario below, not a forecast. A limit with ✓ holds "
+            + "at 95% confidence, one with ✗ is breached, and one with ? is open. The last column names the worst "
+            + "tested case, with its figure if the row shows another.";
         var summary = data.Summarise();
         var screen = new SummaryScreen(summary);
         var evidence = new EvidenceBlocks(data);

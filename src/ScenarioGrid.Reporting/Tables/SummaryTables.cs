@@ -44,7 +44,7 @@ public static class SummaryTables
         foreach (var index in summary.TightestFirst)
         {
             var limit = summary.Limits[index];
-            table.Add(new TextColumn(limit.Label, IsNumeric: true), c => ReadingText.Format(limit, c.Limits[index]));
+            table.Add(new(limit.Label, IsNumeric: true), c => ReadingText.Format(limit, c.SweptLimits[index]));
         }
 
         foreach (var (index, objective) in summary.Objectives.Index())
@@ -54,6 +54,7 @@ public static class SummaryTables
         }
 
         table.Add(new TextColumn("Status"), c => VerdictWords.FromReason(c.Reason).ToTextValue());
+        table.AddText("Worse in a check", c => DescribeChecks(summary, c));
         var hasCounts = shown.Count > 0 && summary.Limits.Count > 0;
         var counts = CountByStatus(summary);
         var tally = new TextNote(counts.Label, string.Join(' ', counts.Items.Select(count => $"{count.Text}.")));
@@ -107,5 +108,18 @@ public static class SummaryTables
         var notes = summary.Findings.Select(finding =>
             new TextNote(ReadingText.GetLabel(finding.Topic), finding.ToString()) { Command = finding.Command });
         return new TextBlock("findings", "Findings", [], [.. notes.Distinct()]);
+    }
+
+    /// <summary>Lists the figures of a configuration that are worse under conditions that not all others faced.
+    /// </summary>
+    private static string DescribeChecks(RunSummary summary, ConfigurationSummary configuration)
+    {
+        string Format(int index, Reading reading) => ReadingText.Format(summary.Limits[index], reading).Text;
+        var limits = configuration.Limits;
+        var worse = summary.TightestFirst.Where(
+            i => !limits[i].IsFromSweep && Format(i, limits[i]) != Format(i, configuration.SweptLimits[i]));
+        var checks = worse.GroupBy(
+            i => ReadingText.NameCase(limits[i]), i => $"{summary.Limits[i].ShortLabel} {Format(i, limits[i])}");
+        return string.Join("; ", checks.Select(check => $"{check.Key}: {string.Join(", ", check)}"));
     }
 }

@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -9,15 +10,18 @@ namespace ScenarioGrid.Reporting.Tracing;
 internal static class PathOutcome
 {
     /// <summary>Returns one line per measure that has a limit, and one line for all other measures.</summary>
-    /// <param name="campaign">The campaign.</param>
+    /// <param name="plan">The plan of the replayed case. Measures that only other cases have are left out.</param>
     /// <param name="measures">The value of every measure on the path.</param>
-    public static IEnumerable<string> GetLines(Campaign campaign, IReadOnlyList<double> measures)
+    public static IEnumerable<string> GetLines(ScenarioPlan plan, IReadOnlyList<double> measures)
     {
+        var campaign = plan.Campaign;
+        var shown = plan.NamedCase ?? 0;
+        bool IsInCase(int measure) => campaign.GetCases(measure).DefaultIfEmpty(shown).Contains(shown);
         bool HasLimit(int measure) =>
             campaign.Limits.Any(limit => limit.Measure == measure && limit.Estimator.IsComparableWithPaths);
         string Describe(int measure) => Text(campaign, measure, measures[measure]);
 
-        var assessed = PathRecording.GetAssessedMeasures(campaign).ToList();
+        var assessed = PathRecording.GetAssessedMeasures(campaign).Where(IsInCase).ToList();
         var withLimit = assessed.Where(HasLimit).Select(Describe).ToList();
         var withoutLimit = assessed.Where(measure => !HasLimit(measure)).Select(Describe).ToList();
         return withoutLimit.Count > 0 ? withLimit.Append(string.Join("; ", withoutLimit)) : withLimit;

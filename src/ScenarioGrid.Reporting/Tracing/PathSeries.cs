@@ -37,11 +37,12 @@ public sealed class PathSeries
         SampledTrack Sample(PortTrack t) =>
             new(t.Instance, t.Port, ticks.Length == 0 ? [] : t.Track.GetValuesAfter(ticks));
         Prices = [.. timeline.Prices.Select(Sample)];
-        Losses = [.. timeline.Losses.Select(Sample).Where(t => t.Last > 0).OrderByDescending(t => t.Last)];
-        var bearers = InstanceLoss.FindBearers(plan, Cell).ToHashSet();
         var peaks = timeline.PeakBadDebts.ToDictionary(peak => peak.Instance, Sample);
-        IncurredLosses = [.. Losses.Where(loss => loss.Last >= InstanceLoss.MinLoss && bearers.Contains(loss.Instance))
-            .Select(loss => Backdate(loss, peaks.GetValueOrDefault(loss.Instance)))];
+        var losses = timeline.Losses.Select(Sample).Where(loss => loss.Last > 0).OrderByDescending(loss => loss.Last);
+        Losses = [.. losses.Select(loss => Backdate(loss, peaks.GetValueOrDefault(loss.Instance)))];
+        var bearers = InstanceLoss.FindBearers(plan, Cell).ToHashSet();
+        IncurredLosses = [.. Losses.Where(l => l.Last >= InstanceLoss.MinLoss && bearers.Contains(l.Instance))];
+        Assessed = [.. timeline.Assessed.Select(Sample).Where(track => track.Values.Distinct().Count() > 1)];
         var spacing = Horizon / MaxSamples;
         States = [.. timeline.States
             .Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(s.Spans, spacing)))];
@@ -71,17 +72,20 @@ public sealed class PathSeries
 
     public IReadOnlyList<SampledTrack> Prices { get; }
 
-    /// <summary>The cumulative losses, largest first. Losses that stay at zero are omitted.</summary>
-    public IReadOnlyList<SampledTrack> Losses { get; }
-
-    /// <summary>The losses that count in this cell, largest first, dated by when they were incurred.</summary>
+    /// <summary>The cumulative losses above zero, largest first, dated by when they were incurred.</summary>
     /// <remarks>A lender reports the bad debt of open loans only in the last tick. Here it follows the peak bad debt,
     /// up to its final value, so it appears when the collateral first falls short.</remarks>
+    public IReadOnlyList<SampledTrack> Losses { get; }
+
+    /// <summary>The losses that count in this cell.</summary>
     public IReadOnlyList<SampledTrack> IncurredLosses { get; }
+
+    /// <summary>The other values that a limit or an objective reads in this case, such as a delay.</summary>
+    public IReadOnlyList<SampledTrack> Assessed { get; }
 
     public IReadOnlyList<SampledState> States { get; }
 
-    /// <summary>The mean loss of each instance over all paths of the cell, or null if it is not available.</summary>
+    /// <summary>The mean loss of each instance over all paths of the case, or null if it is not available.</summary>
     public IReadOnlyList<InstanceLoss>? MeanLosses { get; init; }
 
     /// <summary>The prices that moved most, largest move first. If none moved much, it has only the first.</summary>

@@ -71,6 +71,10 @@ public sealed class PathTimeline
     /// <summary>The losses over time.</summary>
     public IEnumerable<PortTrack> Losses => GetTracks((_, p) => p.IsLoss);
 
+    /// <summary>The values over time that a limit or an objective reads, apart from prices and losses.</summary>
+    public IEnumerable<PortTrack> Assessed => GetTracks((instance, port) => _recording.IsAssessed(instance, port)
+        && port is { IsLoss: false, IsEvent: false } && !_recording.IsPrice(instance, port));
+
     /// <summary>The peak bad debt of each lender over time.</summary>
     public IEnumerable<PortTrack> PeakBadDebts => GetTracks((_, p) => p.Name == WellKnownNames.Ports.PeakBadDebt);
 
@@ -108,7 +112,7 @@ public sealed class PathTimeline
             entries.Add(new TimelineEntry(null, "", $"{merged.Count - MaxEvents} smaller events are omitted"));
         }
 
-        entries.AddRange((_recording.Measures is { } measures ? PathOutcome.GetLines(_campaign, measures) : [])
+        entries.AddRange((_recording.Measures is { } measures ? PathOutcome.GetLines(_recording.Plan, measures) : [])
             .Select((text, i) => new TimelineEntry(null, i == 0 ? "end" : "", text)));
         return entries;
     }

@@ -42,6 +42,8 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken) =>
         [.. (await service.ListAsync(caller).WaitAsync(cancellationToken)).Select(CreateSnapshot)];
 
+    public IReadOnlyList<string> Locate(string id) => [id, "--cluster", address];
+
     public async Task<RunRecord> OpenAsync(string id, Caller caller, CancellationToken cancellationToken)
     {
         var status = await service.GetStatusAsync(id, caller).WaitAsync(cancellationToken);

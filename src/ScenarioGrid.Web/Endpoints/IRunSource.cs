@@ -23,6 +23,9 @@ public interface IRunSource
     Task<IReadOnlyList<RunSnapshot>> ListAsync(
         IReadOnlyList<RunSnapshot> known, Caller caller, CancellationToken cancellationToken);
 
+    /// <summary>Returns the arguments by which a command in this process's folder finds a run.</summary>
+    IReadOnlyList<string> Locate(string id);
+
     /// <summary>Opens the record of a run, which may be unfinished.</summary>
     /// <exception cref="RunFolderException">The run cannot be read.</exception>
     Task<RunRecord> OpenAsync(string id, Caller caller, CancellationToken cancellationToken);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Web.Pages;
 using ScenarioGrid.Web.Security;
 
@@ -23,6 +24,7 @@ internal static class ReplayRoutes
         var selection = new PathSelection(run.Summary.Id, cells, cell, path)
         {
             Case = ParseNumber(query["case"]) ?? (requestedCell is null ? cells.DefaultCase : 0),
+            RunArguments = Locate(http, cache.Source, run.Summary.Id),
         };
         if (selection.Error is not null)
         {
@@ -30,12 +32,19 @@ internal static class ReplayRoutes
         }
 
         // The path is replayed once for all users.
+        var command = selection.FormatCommand(path);
         var series = await cache.GetOrComputeAsync(
             run, $"path {cell} {path} {selection.Case}", caller,
-            folder => PathReplay.Run(folder, cell, path, selection.StressCase, selection.NamedCase),
+            folder => PathReplay.Run(folder, cell, path, selection.StressCase, selection.NamedCase, command),
             http.RequestAborted);
         return http.Page<ReplayPage, ReplayView>(new ReplayView(selection, series));
     }
+
+    /// <summary>Returns the arguments by which a command finds a run. A shared silo may be behind a proxy.</summary>
+    private static IReadOnlyList<string> Locate(HttpContext http, IRunSource source, string id) =>
+        http.RequestServices.GetService<HttpSettings>() is { LocalName: null }
+            ? [id, "--cluster", $"{http.Request.Scheme}://{http.Request.Host}"]
+            : source.Locate(id);
 
     /// <summary>Returns a number, null if the text is empty, or -1 if it is not a number.</summary>
     private static long? ParseNumber(string? text)

@@ -45,6 +45,8 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         return Task.FromResult<IReadOnlyList<RunSnapshot>>(all);
     }
 
+    public IReadOnlyList<string> Locate(string id) => [RunLayout.GetShortPath(Path.Combine(root, id))];
+
     public Task<RunRecord> OpenAsync(string id, Caller caller, CancellationToken cancellationToken) =>
         Task.FromResult<RunRecord>(FolderRecord.Open(Path.Combine(root, id), catalog));
 

@@ -67,7 +67,7 @@ public static class HttpApi
         OpenApi.AddDocument(services);
         services.AddSingleton<IRunSource>(s => new ClusterRuns(s.GetRequiredService<ICampaignService>(),
             s.GetRequiredService<ComponentCatalog>(),
-            FormattableString.Invariant($"http://{Environment.MachineName}:{http.Port}"),
+            http.LocalName ?? FormattableString.Invariant($"http://{Environment.MachineName}:{http.Port}"),
             s.GetRequiredService<TimeProvider>()));
         services.AddSingleton<RunCache>();
         return builder;

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Tracing;
@@ -23,6 +24,9 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
 
     /// <summary>The requested case, which may not exist. It is an index into <see cref="CaseNames"/>.</summary>
     public long Case { get; init; }
+
+    /// <summary>The arguments by which a command finds the run.</summary>
+    public required IReadOnlyList<string> RunArguments { get; init; }
 
     /// <summary>The names of the base case and of the stress cases, in each named case.</summary>
     public IReadOnlyList<string> CaseNames { get; } =
@@ -107,7 +111,8 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
                 yield return DescribeCell(cell);
             }
 
-            if (configurations.Tightest?.Attack is { } attack && cell == configurations.DefaultCell)
+            if (configurations.Tightest?.Attack is { } attack && cell == configurations.DefaultCell
+                && configurations.Campaign.NamedCases[NamedCase].Includes(attack))
             {
                 yield return $"The run found a more harmful tactic for {attack}. This path has the one in the file.";
             }
@@ -123,6 +128,15 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
         var grid = configurations.Grid;
         var values = grid.Axes.Zip(grid.Settings(number), (axis, value) => $"{axis.Label} {axis.FormatValue(value)}");
         return grid.Axes.Count == 0 ? "As in the campaign" : string.Join(", ", values);
+    }
+
+    /// <summary>Returns the command that replays a path of the selected configuration and case.</summary>
+    internal string FormatCommand(string traced)
+    {
+        string[] named = configurations.Campaign.NamedCases[NamedCase].Name is [_, ..] name ? ["--case", name] : [];
+        string[] stress = StressCase is { } index ? ["--stress-case", $"{index + 1}"] : [];
+        return ShellCommand.Format(
+            ["trace", .. RunArguments, "--cell", $"{cell}", "--path", traced, .. named, .. stress]);
     }
 
     /// <summary>Returns a title such as "Current, path 3: the worst of 64 by bad debt".</summary>

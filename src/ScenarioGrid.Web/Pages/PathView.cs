@@ -27,8 +27,6 @@ public sealed class PathView(PathSelection selection, PathSeries series)
 
     public IEnumerable<Chart> Charts => PathChart.Create(series);
 
-    /// <summary>The command that replays the path, or null for a stress case, which it cannot select.</summary>
-    public string? TraceCommand => selection.StressCase is null
-        ? $"scenariogrid trace {selection.Run} --cell {series.Cell} --path {series.Choice.Path}"
-        : null;
+    /// <summary>The command that replays the path.</summary>
+    public string TraceCommand => selection.FormatCommand($"{series.Choice.Path}");
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using ScenarioGrid.Client.Local;
 
 namespace ScenarioGrid.Web.Security;
 
@@ -22,4 +23,15 @@ public sealed record HttpSettings(IPAddress Address, int Port, string? TokensFil
 
     /// <summary>The limits for each token and connection.</summary>
     public HttpLimits Limits { get; init; } = new();
+
+    /// <summary>The address by which commands select the cluster if <c>cluster up</c> started it, or null.</summary>
+    internal string? LocalName
+    {
+        get
+        {
+            var isDefault = TokensFile == ClusterFolder.Default.AcceptedTokensFile;
+            var folder = isDefault ? ClusterFolder.Default : new(Path.GetDirectoryName(TokensFile) ?? "");
+            return TokensFile == folder.AcceptedTokensFile ? LocalCluster.GetName(folder) : null;
+        }
+    }
 }

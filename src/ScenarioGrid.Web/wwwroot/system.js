@@ -239,4 +239,7 @@
   }
   updateButton();
   new ResizeObserver(drawLines).observe(map);
+
+  // Back can restore the page with the choices by which the user left it.
+  addEventListener('pageshow', ({ persisted }) => persisted && document.querySelector('.chooser').reset());
 })();

@@ -22,6 +22,7 @@ namespace ScenarioGrid.Cli.Commands.Runs;
 public static class TraceCommand
 {
     private const string CaseHelp = "Named case of the scenario (default: the first)";
+    private const string StressHelp = "Number of a stress case, from 1 (default: none)";
 
     public static Command Create()
     {
@@ -55,6 +56,7 @@ public static class TraceCommand
             HelpName = "name",
         };
         var namedCase = new Option<string?>("--case") { Description = CaseHelp, HelpName = "name" };
+        var stress = new Option<int?>("--stress-case") { Description = StressHelp, HelpName = "n" };
         var state = new Option<bool>("--state") { Description = "Include internal state and inputs" };
         var output = CommonOptions.Output();
         var noColor = CommonOptions.NoColor();
@@ -66,11 +68,12 @@ public static class TraceCommand
             + "         scenariogrid trace oracle-window-01 --cell 12 --path 377 --instance twap --ticks 24h..25h"
             + ClusterOption.RunHelp);
         run.AddTo(command);
-        CommonOptions.AddTo(command, cell, path, namedCase, ticks, instance, state, output, noColor);
+        CommonOptions.AddTo(command, cell, path, namedCase, stress, ticks, instance, state, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
-            var (plan, number, ranking) = await PlanAsync(run, parsed, parsed.GetValue(cell)!, terminal, stop);
+            var (plan, number, ranking) =
+                await PlanAsync(run, parsed, parsed.GetValue(cell)!, parsed.GetValue(stress), terminal, stop);
             plan = plan.InCase(FindCase(plan.Campaign, parsed.GetValue(namedCase)));
             var window = TickRange.Parse(parsed.GetValue(ticks), plan.Campaign.Grid);
             var columns = Columns(plan, number, parsed.GetValue(instance), parsed.GetValue(state));
@@ -93,20 +96,37 @@ public static class TraceCommand
     }
 
     private static async Task<TracedCell> PlanAsync(
-        RunInput run, ParseResult parsed, string name, Terminal terminal, CancellationToken stop)
+        RunInput run, ParseResult parsed, string name, int? stress, Terminal terminal, CancellationToken stop)
     {
         if (parsed.GetValue(run.Run) is { } source && File.Exists(source))
         {
             // This command has a --state of its own, so it cannot name a state folder.
             var registry = new RegistryOptions(run.Cluster);
-            var unrun = new ScenarioPlan(await CampaignArguments.ReadAsync(source, registry, parsed, stop));
+            var file = await CampaignArguments.ReadAsync(source, registry, parsed, stop);
+            var stated = FindStressCase(file, stress) is { } position ? file.StressCases.All[position] : null;
+            CommonOptions.Require(
+                stated is not { Settings: null }, "only a run has the combined case; name the run, not its file");
+            var unrun = new ScenarioPlan(file) { TracedCase = stated };
             return new TracedCell(unrun, CheckCell(unrun, CellName.Find(unrun.Campaign, name, source)), null);
         }
 
         using var folder = await run.OpenAsync(parsed, terminal, stop);
         var cell = await CellName.FindAsync(new RunViews(folder.ToRecord()), name);
-        var plan = new ScenarioPlan(StoredDecision.GetCampaign(folder, cell), folder.Manifest.BlockPaths);
-        return new TracedCell(plan, CheckCell(plan, cell), PathTable.ReadBaseCase(folder, cell));
+        var campaign = StoredDecision.GetCampaign(folder, cell);
+        var traced = FindStressCase(campaign, stress) is { } at ? TracedRun.GetStressCase(folder, cell, at) : null;
+        var plan = new ScenarioPlan(campaign, folder.Manifest.BlockPaths) { TracedCase = traced };
+        CheckCell(plan, cell);
+        return new TracedCell(plan, cell, traced is null ? PathTable.ReadBaseCase(folder, cell) : null);
+    }
+
+    private static int? FindStressCase(Campaign campaign, int? number)
+    {
+        var known = campaign.StressCases.All.Select((stressCase, index) => $"{index + 1} ({stressCase.Name})").ToList();
+        var remedy = known.Count == 0 ? "the campaign has none" : $"write one of {string.Join(", ", known)}";
+        CommonOptions.Require(
+            number is null || (number >= 1 && number <= known.Count),
+            $"--stress-case: there is no stress case {number}; {remedy}");
+        return number - 1;
     }
 
     private static int FindCase(Campaign campaign, string? name)
@@ -123,8 +143,10 @@ public static class TraceCommand
         ScenarioPlan plan, long cell, PathChoice traced, Terminal terminal, CancellationToken stop)
     {
         var settings = CellDetails.FormatSettings(plan.Cells, plan.Cells.Settings(cell));
+        string?[] cases = [plan.Campaign.NamedCases[plan.NamedCase ?? 0].Name, plan.TracedCase?.Name];
+        var place = string.Concat(cases.Where(name => !string.IsNullOrEmpty(name)).Select(name => $", in {name}"));
         terminal.WriteParagraph(StyledText.Bold(string.Create(CultureInfo.InvariantCulture, $"configuration {cell}"))
-            + string.Create(CultureInfo.InvariantCulture, $" ({settings}), path {traced.Path}{traced.Reason}"));
+            + string.Create(CultureInfo.InvariantCulture, $" ({settings}){place}, path {traced.Path}{traced.Reason}"));
         var timeline = new PathTimeline(PathRecording.Record(plan, cell, traced.Path, stop));
         foreach (var line in timeline.Lines)
         {
@@ -219,7 +241,7 @@ public static class TraceCommand
         }
 
         var instances = ScenarioFactory.CreateInstances(plan);
-        ScenarioFactory.Bind(plan, plan.Cells.Settings(cell), instances, Vec.MaxWidth);
+        ScenarioFactory.Bind(plan, plan.GetTracedSettings(cell), instances, Vec.MaxWidth);
         var columns = new List<Column>();
         for (var i = 0; i < campaign.Instances.Count; i++)
         {

@@ -35,6 +35,7 @@ public sealed class SummaryView
             || limits.All(limit => limit.ShortLabel != metric.ShortLabel);
         var needed = screen.Rows.Where(row => IsNeeded(row.Metric)).ToLookup(row => row.Metric.Limit is not null);
         Rows = [.. needed[true], .. needed[false].Take(MaxObjectives)];
+        OmittedRows = screen.Rows.Count - Rows.Count;
         if (sweep is not null)
         {
             var spread = SpreadChart.Create(sweep, data.Plan.WiringVariants.ResolveSlots(sweep.Reported.Settings));
@@ -69,6 +70,9 @@ public sealed class SummaryView
 
     /// <summary>Every limit, and the first objectives.</summary>
     public IReadOnlyList<MetricRow> Rows { get; }
+
+    /// <summary>The number of further objectives, which only the section of the configurations has.</summary>
+    public int OmittedRows { get; }
 
     /// <summary>The flow and the victims of the largest theft. They precede the other pictures.</summary>
     public IReadOnlyList<RenderFragment> TheftPictures { get; } = [];
