@@ -508,4 +508,8 @@ public enum FindingCode
 
     /// <summary>The probabilities of losses and attacks are model results, and are not validated.</summary>
     NotValidated,
+
+    /// <summary>The limit that the reported configuration breaches most, with the values to try next.</summary>
+    /// <remarks>Subject: the limit. Parent: the stress case. Figures: <c>value</c>, <c>excess</c>.</remarks>
+    LimitBlocks,
 }

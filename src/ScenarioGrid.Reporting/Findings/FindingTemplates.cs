@@ -46,6 +46,8 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
     {
         FindingCode.ResultsDisputed =>
             new(Open, $"Silos disagree on {Whole(finding, "cells")} of the results", "Do not act on this run."),
+        FindingCode.RunUnfinished when finding.Figures["done"] == finding.Figures["cells"] =>
+            new(Open, "Unfinished: the checks after the sweep have not ended", "The figures are provisional."),
         FindingCode.RunUnfinished => new(
             Open, $"Unfinished: {Whole(finding, "done")} of {Whole(finding, "cells")} configurations have a result",
             "The figures are provisional."),
@@ -241,9 +243,8 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         var breaches = summary.Limits.Select((_, i) => all.Count(c => c.Limits[i].Mark == Verdict.Fail)).ToList();
         var among = all.Count < tested ? $" of the {all.Count} closest" : "";
         var counts = summary.Limits.Zip(breaches, (limit, count) => $"{limit.Label}: breached by {count}{among}.");
-        var advice = breaches.Contains(all.Count) ? "Widen the sweep" : "Try values between and beyond the swept ones";
         var text = FormattableString.Invariant($"All {tested:N0} tested configurations fail");
-        return new(Open, text, string.Join(' ', counts), $"{advice}, or add other parameters.");
+        return new(Open, text, string.Join(' ', counts));
     }
 
     private LabelledFinding DescribeTerm(Finding finding)

@@ -23,7 +23,7 @@ public static class SummaryFindings
         var decisions = new DecisionTemplates(data, summary);
         var risks = new RiskTemplates(data, summary);
         var scope = new ScopeTemplates(data);
-        List<LabelledFinding> findings = [];
+        List<LabelledFinding> findings = FailureAdvice.Find(data, summary) is { } blocking ? [blocking] : [];
         List<LabelledFinding> caveats = [];
         foreach (var finding in data.Assessment.Findings)
         {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Findings;
 using ScenarioGrid.Reporting.Formatting;
@@ -25,7 +26,9 @@ internal sealed partial class MarkdownReport : ReportFormat
         List<string> paragraphs = [$"## {Escape(screen.Title)}", FormatParagraph(summary.Description), Opening];
         paragraphs.Add(Format([new("Campaign", [summary.Campaign, screen.Scope]), .. screen.Scenario]));
         paragraphs.AddRange(SummaryTables.Limits(screen).Tables.Select(Format));
-        paragraphs.Add(Format([.. screen.Victims, screen.Weakest, .. screen.Grid, .. screen.Findings, screen.Checks]));
+        var next = new LabelledRow("Next", screen.Next is { Code: FindingCode.LimitBlocks } step ? [step.Advice] : []);
+        paragraphs.Add(
+            Format([.. screen.Victims, screen.Weakest, .. screen.Grid, .. screen.Findings, next, screen.Checks]));
         paragraphs.AddRange(evidence.Exposure(summary).Concat(evidence.Specification()).SelectMany(Format));
         paragraphs.Add("<details>\n<summary>Appendix</summary>");
         paragraphs.AddRange(evidence.Appendix(summary).SelectMany(Format));

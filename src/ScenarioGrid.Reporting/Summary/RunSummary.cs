@@ -87,6 +87,11 @@ public sealed record RunSummary(
     /// <summary>Today's configuration, or null without one.</summary>
     [JsonIgnore]
     public ComparedColumn? Today => Columns.FirstOrDefault(column => column.Role == CellRole.Current);
+
+    /// <summary>Returns the label of a row of findings. A failing run has no row with the name of another status.
+    /// </summary>
+    internal string GetLabel(FindingTopic topic) =>
+        topic == FindingTopic.Open && Status == RunStatus.Fail ? "Problem" : ReadingText.GetLabel(topic);
 }
 
 /// <summary>A configuration in the table of limits.</summary>

@@ -178,9 +178,10 @@ public sealed class SummaryScreen(RunSummary summary)
         .FirstOrDefault(finding => finding is { Topic: FindingTopic.Open, Advice.Length: > 0 }
             or { Topic: not FindingTopic.Background, Command: not null });
 
-    /// <summary>True if the limits to add precede <see cref="Next"/>. Accepting an attack that pays comes last.
+    /// <summary>True if the limits to add precede <see cref="Next"/>. They follow a breach or an attack that pays.
     /// </summary>
-    public bool OffersLimitsFirst => MissingLimits.Count > 0 && Next?.Code != FindingCode.RouteProfitable;
+    public bool OffersLimitsFirst =>
+        MissingLimits.Count > 0 && Next?.Code is not (FindingCode.RouteProfitable or FindingCode.LimitBlocks);
 
     /// <summary>The lines to paste under <c>limits</c>, if the user accepts their amounts.</summary>
     public IReadOnlyList<string> MissingLimits =>
@@ -192,7 +193,7 @@ public sealed class SummaryScreen(RunSummary summary)
         .. from finding in summary.Findings
            where finding.Topic != FindingTopic.Background
            group finding.Text by finding.Topic into topic
-           select new LabelledRow(ReadingText.GetLabel(topic.Key), [.. topic.Distinct()]),
+           select new LabelledRow(summary.GetLabel(topic.Key), [.. topic.Distinct()]),
     ];
 
     /// <summary>The checks of the reported configuration. It has no items if there are no limits.</summary>

@@ -106,7 +106,7 @@ public static class SummaryTables
     public static TextBlock Findings(RunSummary summary)
     {
         var notes = summary.Findings.Select(finding =>
-            new TextNote(ReadingText.GetLabel(finding.Topic), finding.ToString()) { Command = finding.Command });
+            new TextNote(summary.GetLabel(finding.Topic), finding.ToString()) { Command = finding.Command });
         return new TextBlock("findings", "Findings", [], [.. notes.Distinct()]);
     }
 

@@ -84,6 +84,8 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
 
     public CellSimulator CreateSimulator(Caller caller) => new CampaignClient(service, caller, address).SimulateAsync;
 
+    public bool CanCancel(string id) => true;
+
     public Task CancelAsync(string id, Caller caller) => service.CancelAsync(id, "cancelled on the web page", caller);
 
     public async Task<ClusterStatus?> GetClusterStatusAsync(Caller caller) =>

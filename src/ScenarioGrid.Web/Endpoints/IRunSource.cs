@@ -49,6 +49,9 @@ public interface IRunSource
     /// <summary>Returns the executor of a caller's what-ifs. It writes no run.</summary>
     CellSimulator CreateSimulator(Caller caller);
 
+    /// <summary>Returns false for a run that another local process computes.</summary>
+    bool CanCancel(string id);
+
     /// <summary>Cancels a running campaign and keeps its results.</summary>
     Task CancelAsync(string id, Caller caller);
 

@@ -161,7 +161,7 @@ internal static class PageRoutes
         var warnings = run.Summary.State == "completed"
             ? await cache.GetOrReadAsync(run, "damage", http.Caller(), CheckReportAsync, http.RequestAborted)
             : [];
-        var canCancel = http.Caller().Role >= Role.Submitter;
+        var canCancel = http.Caller().Role >= Role.Submitter && cache.Source.CanCancel(run.Summary.Id);
         return http.Page<RunPage, RunView>(new RunView(status, cache.GetDisplayedVersion(run), revision, canCancel)
         {
             Preliminary = Array.FindAll(preliminary, lines => lines.Length > 0),

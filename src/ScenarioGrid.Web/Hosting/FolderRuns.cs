@@ -84,6 +84,8 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         return WhatIf.CreateLocalSimulator(Environment.ProcessorCount)(campaign, report, stop);
     };
 
+    public bool CanCancel(string id) => _started.TryGetValue(id, out var run) && !run.Ended.IsCompleted;
+
     public async Task CancelAsync(string id, Caller caller)
     {
         if (!_started.TryGetValue(id, out var run))

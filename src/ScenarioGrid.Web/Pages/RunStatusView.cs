@@ -23,6 +23,8 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
 
     public bool IsRunning => run.State == "running";
 
+    public bool IsCompleted => run.State == "completed";
+
     public long Done => run.Done ?? 0;
 
     /// <summary>The number of cells, or null if the run cannot be read.</summary>

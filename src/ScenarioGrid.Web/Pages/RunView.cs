@@ -6,10 +6,10 @@ namespace ScenarioGrid.Web.Pages;
 /// A value that changes when the report must be reloaded, or null if there is no report.
 /// </param>
 /// <param name="Revision">The change counter of the run list, for <see cref="PageFrame.Revision"/>.</param>
-/// <param name="CanCancel">Whether the user may cancel runs.</param>
+/// <param name="CanCancel">Whether the user can cancel the run here.</param>
 public sealed record RunView(RunStatusView Run, string? ReportVersion, long Revision, bool CanCancel) : IPageView
 {
-    public PageFrame Frame => PageFrame.ForRun(Run.Id, "") with { Revision = Run.IsRunning ? Revision : null };
+    public PageFrame Frame => PageFrame.ForRun(Run.Id, "") with { Revision = Run.IsCompleted ? null : Revision };
 
     /// <summary>One message for each damaged or missing file.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];

@@ -101,7 +101,7 @@ public sealed class SummaryView
         get
         {
             // Open questions and warnings are shown even if they exceed the room.
-            string[] urgent = [ReadingText.GetLabel(FindingTopic.Open), ReadingText.GetLabel(FindingTopic.Warning)];
+            string[] urgent = [Screen.Summary.GetLabel(FindingTopic.Open), ReadingText.GetLabel(FindingTopic.Warning)];
             int CountRequired(LabelledRow row) => urgent.Contains(row.Label) ? Math.Min(row.Items.Count, 3) : 1;
             var rows = Screen.Findings;
             var required = rows.SelectMany(row => row.Items.Take(CountRequired(row)));

@@ -1,0 +1,133 @@
+using System.Reflection;
+using ScenarioGrid.Analysis.Checks;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
+using ScenarioGrid.Reporting.Summary;
+
+namespace ScenarioGrid.Reporting.Findings;
+
+/// <summary>The limit that blocks a failing configuration, and what the run's own results suggest about it.</summary>
+/// <param name="data">The run.</param>
+/// <param name="summary">Its summary.</param>
+/// <param name="failing">The reported configuration.</param>
+/// <param name="index">The index of the limit that it breaches most.</param>
+internal sealed class FailureAdvice(ReportData data, RunSummary summary, ConfigurationSummary failing, int index)
+{
+    private const int MaxParameters = 3;
+
+    private readonly Metric _limit = summary.Limits[index];
+    private readonly Reading _reading = failing.Limits[index];
+
+    /// <summary>The other configurations with results. Those with the fewest and smallest differences come first.
+    /// </summary>
+    private IEnumerable<ConfigurationSummary> Others => summary.Configurations
+        .Where(other => other.Error is null && other.Cell != failing.Cell).OrderBy(GetDistance);
+
+    /// <summary>Returns the finding, or null if the configuration does not fail or its figure has its own remedy.
+    /// </summary>
+    public static LabelledFinding? Find(ReportData data, RunSummary summary)
+    {
+        if (data.Assessment.IsUnreliable
+            || summary.Reported?.Configuration is not { Status: RunStatus.Fail, BindingLimit: { } index } failing
+            || failing.Limits[index] is not { Mark: Verdict.Fail } reading)
+        {
+            return null;
+        }
+
+        var figure = data.Campaign.Measures[summary.Limits[index].Measure].Figure;
+        return reading.IsInfinite && figure?.UnboundedRemedy is not null
+            ? null
+            : new FailureAdvice(data, summary, failing, index).Create();
+    }
+
+    private (int Count, double Size) GetDistance(ConfigurationSummary other)
+    {
+        var changes = other.Settings.Zip(failing.Settings).Where(pair => pair.First != pair.Second).ToList();
+        var size = changes.Sum(p => Math.Abs(p.First - p.Second) / (Math.Abs(p.First) + Math.Abs(p.Second)));
+        return (changes.Count, size);
+    }
+
+    private LabelledFinding Create()
+    {
+        var excess = -_reading.Headroom ?? double.NaN;
+        var bound = _reading.IsPartial ? "at least " : "";
+        var text = double.IsFinite(excess) && excess > 0
+            ? $"{_limit.Label} is {bound}{Figures.Compact(Figures.FormatDistance(excess, _limit.UnitInfo))} beyond"
+            : $"{_limit.Label} breaches";
+        var place = SettingLabels.ToLowerCase(ReadingText.NameCase(_reading));
+        var detail = $"It is {ReadingText.FormatValue(_limit, _reading)} ({place}), against {_limit.FormatLimit()}.";
+        var advice = SuggestTested() ?? SuggestRange() ?? $"{DescribeTested()} {SuggestInputs()}".Trim();
+        var finding = LabelledFinding.Caveat(
+            FindingCode.LimitBlocks, FindingTopic.Open, $"{text} its limit", detail, advice);
+        return finding.About(_limit.Expression, failing.Cell).With("value", _reading.Value).With("excess", excess)
+            with { Parent = _reading.StressCase };
+    }
+
+    private string? SuggestTested()
+    {
+        var candidates = Others.Where(other => other.Cell != summary.Today?.Cell)
+            .Where(other => other.Status == RunStatus.Pass || other.Reason == StatusReason.NotChecked);
+        return candidates.FirstOrDefault() switch
+        {
+            null => null,
+            { Status: RunStatus.Pass } passing => $"Try {Name(passing)}, which passes.",
+            var unfinished => $"Try {Name(unfinished)}, which meets the limits so far.",
+        };
+    }
+
+    private string? SuggestRange() => Enumerable.Range(0, data.Axes.Count)
+        .Where(axis => !data.IsCategorical(axis) && data.Campaign.VariesOnlyDecisions)
+        .Select(axis => new SweptLine(summary, failing, axis).FindRange())
+        .OfType<string>().Select(range => $"Try {range}.").FirstOrDefault();
+
+    /// <summary>States what the other configurations show about the limit.</summary>
+    private string DescribeTested()
+    {
+        var meeting = Others.FirstOrDefault(other => other.Limits[index].Mark == Verdict.Pass);
+        if (meeting is null)
+        {
+            var isRefuted = Others.Any() && Others.All(other => other.Limits[index].Mark == Verdict.Fail);
+            return isRefuted && !data.IsShortlist ? "No tested value meets it." : "";
+        }
+
+        return meeting.BindingLimit is { } binding && meeting.Limits[binding].Mark == Verdict.Fail
+            ? $"With {Name(meeting)} it holds, but the limit on {summary.Limits[binding].ShortLabel} fails."
+            : $"It holds with {Name(meeting)}.";
+    }
+
+    /// <summary>Names the deciding stress case, and the parameters behind the limit that the sweep does not vary.
+    /// </summary>
+    private string SuggestInputs()
+    {
+        var scenario = failing.LimitsByCase.ElementAtOrDefault(index)?.ElementAtOrDefault(0);
+        var cause = _reading.StressCaseLabel is { } label && scenario?.Mark == Verdict.Pass
+            ? $"It holds in the scenario, but not in the stress case {Prose.Quote(label)}. "
+            : "";
+        var campaign = data.Campaign;
+        var measures = campaign.GetTerms(campaign.Limits[index]).DefaultIfEmpty(_limit.Measure);
+        var owners = measures.Select(term => campaign.Instances.ElementAtOrDefault(campaign.Measures[term].Instance));
+        var names = owners.OfType<InstanceSpec>().SelectMany(ListParameters).Distinct()
+            .Where(name => !data.Axes.Any(axis => axis.Sets(name))).Take(MaxParameters).ToList();
+        return cause + (names.Count == 0 ? "Vary other parameters." : $"Try varying {Prose.List(names)}.");
+    }
+
+    /// <summary>Returns the main quantities that have an effect, and that the file sets or that govern risk.</summary>
+    private static IEnumerable<string> ListParameters(InstanceSpec instance)
+    {
+        var kind = instance.Kind;
+        var unused = kind.GetInactive(instance.Values).Concat(kind.GetOverridden(instance.Values));
+        var main = (kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names ?? [])
+            .Except(unused.Select(entry => entry.Parameter));
+        var quantities = kind.Parameters.IntersectBy(main, parameter => parameter.Name)
+            .Where(parameter => parameter is { ExclusionReason: null, Choices: null, IsSwitch: false });
+        var written = instance.WrittenParameters;
+        return quantities.Where(parameter => parameter.RiskTerm is not null || written.Contains(parameter.Name))
+            .OrderBy(parameter => (!written.Contains(parameter.Name), parameter.RiskTerm is null))
+            .Select(parameter => $"{instance.Name}.{parameter.Name}");
+    }
+
+    private string Name(ConfigurationSummary other) => SettingLabels.ToLowerCase(
+        DecisionTemplates.NameDifferences(summary, data.FindCell(other.Cell)!, data.FindCell(failing.Cell)!));
+}

@@ -1,0 +1,49 @@
+using System.Text.Json;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Pages;
+
+namespace ScenarioGrid.Cli.Tests.Commands.Runs;
+
+/// <summary>A failing run names its blocking limit and the next step on every output.</summary>
+/// <remarks>The theft is about the outflow limit plus $2M, and the delay is short enough from about $10M.</remarks>
+[Trait("Length", "Long")]
+public sealed class FailureAdviceTests : IDisposable
+{
+    private readonly TempFolder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("between $6M and $18M", "sweep={bridge.bucketCapacity: [6M USD, 18M USD]}")]
+    [InlineData("below $18M", "sweep={bridge.bucketCapacity: [18M USD, 22M USD]}")]
+    [InlineData("bridge.detectionTime", "bridge.detectionTime=2h")]
+    [InlineData("bridge.bucketCapacity", "sweep={}", "labels={}", "bridge.bucketCapacity=18M USD")]
+    [InlineData("outflow limit $12M", "current={bridge.bucketCapacity: 6M USD}",
+        "presets={proposal: {bridge.bucketCapacity: 18M USD}}")]
+    public async Task The_advice_follows_from_the_results(string expected, params string[] overrides)
+    {
+        var run = (await BridgeCampaign.RunAsync(_folder.Path, "run", overrides)).Expect(ExitCode.LimitViolated);
+
+        var finding = Assert.Single(await FindAsync());
+        var advice = finding.GetProperty("advice").GetString()!;
+        Assert.Contains(expected, advice, StringComparison.Ordinal);
+        Assert.Equal(expected.StartsWith("between", StringComparison.Ordinal), advice.Contains("between"));
+        Assert.True(finding.GetProperty("figures").GetProperty("excess").GetDouble() > 0);
+        Assert.Contains($"\nNext           {advice[..9]}", run.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain(run.OutLines, line => line.StartsWith("Open", StringComparison.Ordinal));
+        Assert.Contains("**Next:**", await File.ReadAllTextAsync(_folder["run/summary.md"]), StringComparison.Ordinal);
+        Assert.Contains("<dt>Next", await File.ReadAllTextAsync(_folder["run/report.html"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_run_that_meets_its_limits_gets_no_such_advice()
+    {
+        await BridgeCampaign.RunAsync(_folder.Path, "run", "sweep={bridge.bucketCapacity: [12M USD]}");
+
+        Assert.Empty(await FindAsync());
+    }
+
+    private async Task<IEnumerable<JsonElement>> FindAsync() =>
+        JsonElement.Parse(await File.ReadAllBytesAsync(_folder["run/report.json"])).GetProperty("findings")
+            .EnumerateArray().Where(finding => finding.GetProperty("code").GetString() == "limit-blocks");
+}
