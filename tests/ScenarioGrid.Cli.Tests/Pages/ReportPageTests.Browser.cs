@@ -5,6 +5,7 @@ using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Html;
 using ScenarioGrid.Reporting.Html.Sections;
 using ScenarioGrid.Tests.Reporting;
+using ScenarioGrid.Web.Endpoints;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -192,6 +193,50 @@ public sealed class ReportPageTests
 
         await Expect(page.Locator(".fold[open] h2")).ToHaveTextAsync(["Checks", "Inputs"]);
         Assert.Empty(browser.Errors);
+    }
+
+    [SkippableTheory]
+    [InlineData(390)]
+    [InlineData(1280)]
+    public async Task A_printed_report_fits_the_paper_whatever_the_window(int width)
+    {
+        const string FindLostParts = """
+            () => [
+              ...[...document.querySelectorAll('table, .plot, pre')]
+                .filter(part => part.getBoundingClientRect().right > document.body.getBoundingClientRect().right + 1),
+              ...[...document.querySelectorAll('.plot')].filter(plot => ['width', 'height'].some(side => Math.abs(
+                plot.querySelector('svg').getBoundingClientRect()[side] - plot.getBoundingClientRect()[side]) > 2)),
+            ].map(part => part.closest('section').id)
+            """;
+        await using var browser = await Browser.StartAsync();
+        var page = await browser.OpenAsync(WriteReport($"print-{width}", SampleOutcome.Large()), width);
+
+        // A browser lets the page prepare in the window, and then lays it out at the width of A4 within its margins.
+        await page.EvaluateAsync("dispatchEvent(new Event('beforeprint'))");
+        Task<int[]> MeasureAsync() => page.Locator(".plot").EvaluateAllAsync<int[]>("p => p.map(e => e.offsetWidth)");
+        var prepared = await MeasureAsync();
+        await page.SetViewportSizeAsync(717, 900);
+        await page.EmulateMediaAsync(new() { Media = Media.Print });
+
+        Assert.Equal(prepared, await MeasureAsync());
+        Assert.Empty(await page.EvaluateAsync<string[]>(FindLostParts));
+    }
+
+    [SkippableFact]
+    public async Task What_remains_at_risk_in_the_main_example_is_on_the_first_screen()
+    {
+        await using var browser = await Browser.StartAsync();
+        using var folder = new TempFolder();
+        await File.WriteAllBytesAsync(folder["campaign.yaml"], ExampleCampaigns.Read("balance"));
+        const string Sweep = "sweep.bridge.bucketCapacity=[12M USD]";
+        await ConsoleRun.RunAsync("run", folder["campaign.yaml"], "--runs", folder.Path, "--id", "run", "--set", Sweep);
+
+        var page = await browser.OpenAsync(new Uri(folder["run/report.html"]));
+
+        await Expect(page.Locator(".theft svg")).ToHaveCountAsync(2);
+        await Browser.SaveScreenshotAsync(page, "first-balance");
+        var risk = page.Locator("#first-screen dt:text('Still at risk') + dd");
+        Assert.InRange(await risk.EvaluateAsync<double>("row => row.getBoundingClientRect().bottom"), 1, 800);
     }
 
     private static async Task<byte[]> SaveImageAsync(ILocator chart)

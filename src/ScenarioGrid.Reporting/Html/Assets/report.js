@@ -604,6 +604,11 @@
     document.getElementById(hash.slice(1))?.querySelector('.fold')?.setAttribute('open', '');
   }
 
+  function getContentWidth(element) {
+    const { paddingLeft, paddingRight } = getComputedStyle(element);
+    return element.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
+  }
+
   // Printing uses the light colours and a fixed width, with every section unfolded.
   function preparePrint() {
     const closed = document.querySelectorAll('.fold:not([open])');
@@ -611,9 +616,15 @@
       closed.forEach(fold => fold.toggleAttribute('open', isPrinting));
       document.body.classList.toggle('light', isPrinting);
       document.body.classList.toggle('printing', isPrinting);
+      document.querySelectorAll('table, .plot').forEach(part => { part.style.zoom = ''; });
       redrawAll();
     };
     setPrinting(true);
+
+    // Paper cannot scroll, so whatever is wider is scaled down.
+    const parts = [...document.querySelectorAll('.table-box > table, .card > table, .scroll > *')];
+    const scales = parts.map(part => getContentWidth(part.parentElement) / part.offsetWidth);
+    parts.forEach((part, i) => { if (scales[i] < 0.995) part.style.zoom = scales[i] * 0.99; });
     addEventListener('afterprint', () => setPrinting(false), { once: true });
   }
 
@@ -636,5 +647,6 @@
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', redrawAll);
   addEventListener('beforeprint', preparePrint);
   addEventListener('click', event => unfold(event.target.closest('a[href^="#"]')?.hash ?? ''));
+  document.getElementById('print')?.addEventListener('click', () => print());
   unfold(location.hash);
 })();

@@ -16,6 +16,7 @@ public sealed class SummaryView
     private const int MaxLossesBesideThreePictures = 8;
     private const int MaxHeadlineLength = 108;
     private const int MaxListedCases = 8;
+    private const int MaxLinesAboveTheft = 8;
 
     /// <summary>The characters that the rows of findings share. Each row shows at least one finding.</summary>
     private const int FindingsLength = 280;
@@ -81,6 +82,10 @@ public sealed class SummaryView
 
     /// <summary>The pictures below the first screen.</summary>
     public IReadOnlyList<RenderFragment> FurtherPictures { get; } = [];
+
+    /// <summary>True if what is still at risk stays on the first screen below the pictures of a theft.</summary>
+    public bool ShowsTheftFirst => Rows.Count + Scenario.Count
+        + Screen.Summary.Findings.Count(finding => finding.Topic < FindingTopic.StillAtRisk) <= MaxLinesAboveTheft;
 
     public bool HasLongHeadline => Screen.Title.Length > MaxHeadlineLength;
 
