@@ -9,6 +9,7 @@ using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;
 using Orleans.Configuration;
 using Orleans.Storage;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Grains.Contracts;
@@ -171,7 +172,9 @@ internal static class SiloHost
         // This check compares the clocks of two machines, so it would evict a joining silo whose clock is minutes
         // behind.
         options.EvictWhenMaxJoinAttemptTimeExceeded = false;
-        options.DefunctSiloExpiration = TimeSpan.FromMinutes(10);
+
+        // The status of the cluster reports lost silos from these rows. Orleans keeps the latest 25.
+        options.DefunctSiloExpiration = LostSilo.Retention;
     }
 
     /// <summary>Drops the instruments of Orleans, many of which record every message, except for the number of active

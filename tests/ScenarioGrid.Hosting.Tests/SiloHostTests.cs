@@ -198,7 +198,7 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
         Assert.Equal(TimeSpan.FromSeconds(5), membership.IAmAliveTablePublishTimeout);
         Assert.Equal(TimeSpan.FromSeconds(5), membership.TableRefreshTimeout);
         Assert.Equal(TimeSpan.FromSeconds(40), membership.MaxJoinAttemptTime);
-        Assert.Equal(TimeSpan.FromMinutes(10), membership.DefunctSiloExpiration);
+        Assert.Equal(TimeSpan.FromDays(1), membership.DefunctSiloExpiration);
         var messages = _silos.First.Services.GetRequiredService<IOptions<SiloMessagingOptions>>().Value;
         Assert.Equal((8 << 20, TimeSpan.FromSeconds(10)), (messages.MaxMessageBodySize, messages.ResponseTimeout));
     }

@@ -98,7 +98,7 @@ internal static class MonitorPrinter
 
     private static TextValue[] CreateLimitRow(LimitReading limit, bool isCurrent) =>
     [
-        limit.Text, limit.ValueText, limit.Case ?? "base case",
+        limit.Text, limit.ValueText, limit.DescribeCase(),
         isCurrent || limit.Verdict != Verdict.Pass
             ? FormatVerdict(limit.Verdict)
             : new TextValue("not current", Verdict.Undecided),

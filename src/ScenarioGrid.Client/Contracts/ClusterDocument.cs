@@ -10,12 +10,21 @@ public sealed record ClusterDocument(
     IReadOnlyList<SiloDocument> Silos, int Running, long TasksReady, int TasksRunning, DateTimeOffset Time)
     : ApiDocument
 {
+    /// <summary>The silos that were lost recently, newest first.</summary>
+    public IReadOnlyList<LostSilo>? Lost { get; init; }
+
     /// <summary>Creates the document for a status.</summary>
     public static ClusterDocument From(ClusterStatus status) => new(
         [.. status.Silos.Select(SiloDocument.From)], status.Running, status.TasksReady, status.TasksRunning,
-        DateTimeOffset.FromUnixTimeMilliseconds(status.StoreMs));
+        DateTimeOffset.FromUnixTimeMilliseconds(status.StoreMs))
+    {
+        Lost = status.Lost,
+    };
 
     /// <summary>Converts the document back to a status.</summary>
     public ClusterStatus ToStatus() =>
-        new([.. Silos.Select(s => s.ToStatus())], Running, TasksReady, TasksRunning, Time.ToUnixTimeMilliseconds());
+        new([.. Silos.Select(s => s.ToStatus())], Running, TasksReady, TasksRunning, Time.ToUnixTimeMilliseconds())
+        {
+            Lost = [.. Lost ?? []],
+        };
 }

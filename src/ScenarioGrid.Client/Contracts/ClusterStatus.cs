@@ -13,6 +13,14 @@ public sealed record ClusterStatus(
     [property: Id(0)] SiloSummary[] Silos, [property: Id(1)] int Running, [property: Id(2)] long TasksReady,
     [property: Id(4)] int TasksRunning, [property: Id(3)] long StoreMs)
 {
+    /// <summary>The silos that were lost recently, newest first.</summary>
+    [Id(5)]
+    public LostSilo[] Lost
+    {
+        get => field ?? [];
+        init;
+    }
+
     /// <summary>
     /// Load imbalance: the throughput of the busiest working silo divided by the mean of all working silos.
     /// </summary>

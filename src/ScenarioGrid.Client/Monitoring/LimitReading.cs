@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Client.Monitoring;
@@ -68,4 +69,11 @@ public sealed record LimitReading(
     /// <summary>That mean with its unit, or null.</summary>
     [Id(14)]
     public string? MeanText { get; init; }
+
+    /// <summary>Names the case that the values describe, including the named case of the limit.</summary>
+    public string DescribeCase()
+    {
+        var named = Measure.Split(NamedCase.Separator) is [_, var rest] ? rest.Split('.')[0] : null;
+        return string.Join(", ", new[] { named, Case }.OfType<string>().DefaultIfEmpty("base case"));
+    }
 }

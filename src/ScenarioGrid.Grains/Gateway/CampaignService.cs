@@ -21,7 +21,7 @@ namespace ScenarioGrid.Grains.Gateway;
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
     LocalSilo host, StoreMonitor monitor, SpaceReclaimer space, ILogger<CampaignService> log,
-    RequestQueue? queue = null, RecordStore? records = null) : ICampaignService
+    RequestQueue? queue = null, RecordStore? records = null, LostSilos? lost = null) : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int MaxListedCampaigns = 1000;
@@ -175,7 +175,10 @@ internal sealed class CampaignService(
             var progress = await campaigns.GetProgressAsync(active);
             return new ClusterStatus(
                 [.. silos.Select(report => report.Summary)], active.Count,
-                progress.Sum(tasks => tasks.Ready), progress.Sum(tasks => tasks.Running), now);
+                progress.Sum(tasks => tasks.Ready), progress.Sum(tasks => tasks.Running), now)
+            {
+                Lost = lost is null ? [] : await lost.ListAsync(),
+            };
         });
     }
 

@@ -65,6 +65,7 @@ public static class GridHosting
         services.AddSingleton<SiloFence>();
         services.AddSingleton<CampaignRepository>();
         services.AddSingleton<ClusterView>();
+        services.AddSingleton<LostSilos>();
         services.AddSingleton<PartitionPlacement>();
         services.AddSingleton<PartitionServices>();
         services.AddSingleton<DecisionMemoryBudget>();

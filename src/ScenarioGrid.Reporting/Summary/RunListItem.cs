@@ -29,6 +29,9 @@ public sealed record RunListItem(
     /// <summary>The reason for the verdict.</summary>
     public StatusReason Reason { get; init; }
 
+    /// <summary>The first sentence of the report, with labels instead of keys, or null.</summary>
+    public string? Headline { get; init; }
+
     /// <summary>The estimated remaining time of a run in progress, at its average rate so far.</summary>
     public double? SecondsLeft { get; init; }
 
@@ -65,15 +68,18 @@ public sealed record RunListItem(
             var verdict = Describe(reason, manifest.IsFinished, manifest.DisputedCells);
             var hasReport = manifest.Files?.ContainsKey(RunLayout.Report) != false;
             var isDecided = reason.GetStatus() is RunStatus.Pass or RunStatus.Fail or RunStatus.NoLimits;
+            StoredReport? report = null;
             if (hasReport && (isDecided || reason.IsConditional()))
             {
-                verdict = AddRecommendation(verdict, path);
+                report = StoredReport.TryRead(path);
+                verdict = AddRecommendation(verdict, report, id);
             }
 
             var done = record.Count;
             return new RunListItem(id, manifest.Campaign, state, manifest.Cells, done, manifest.Paths, started, verdict)
             {
                 Reason = reason,
+                Headline = report?.Title,
                 OtherVersion = RunCompatibility.HasSameCode(manifest.Engine, catalog) ? null : manifest.Engine,
                 DisputedCells = manifest.DisputedCells,
                 Tasks = state == "running" ? manifest.Phase ?? "" : "",
@@ -126,13 +132,12 @@ public sealed record RunListItem(
     }
 
     /// <summary>Returns the status with the recommended settings, or the headline about a proposal.</summary>
-    private static string AddRecommendation(string status, string path) => StoredReport.TryRead(path) switch
+    private static string AddRecommendation(string status, StoredReport? report, string id) => report switch
     {
-        null => $"{status}; report.json is missing or damaged; write it with: scenariogrid report "
-            + $"{Path.GetFileName(path)} --format json",
+        null => $"{status}; report.json is missing or damaged; write it with: scenariogrid report {id} --format json",
         { ChosenSettings: null } => status,
         { IsOfProposal: true, Title: { } title } => title,
-        { Action: RecommendedAction.None } report => $"{status}; nearest to passing: {report.ChosenSettings}",
-        var report => $"{status}; recommended: {report.ChosenSettings}",
+        { Action: RecommendedAction.None } => $"{status}; nearest to passing: {report.ChosenSettings}",
+        _ => $"{status}; recommended: {report.ChosenSettings}",
     };
 }

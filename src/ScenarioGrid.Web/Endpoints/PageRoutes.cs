@@ -49,7 +49,10 @@ internal static class PageRoutes
         {
             var runs = await cache.GetRunsAsync(http.Caller(), http.RequestAborted);
             var view = new RunListView(
-                [.. runs.All.Select(run => run.Summary)], text ?? "", state ?? "", runs.Revision, cache.NowUtc);
+                [.. runs.All.Select(run => run.Summary)], text ?? "", state ?? "", runs.Revision, cache.NowUtc)
+            {
+                StartCommand = cache.Source.IsCluster ? "submit" : "run",
+            };
             string Render() => http.RenderPage<RunListPage, RunListView>(view);
             return http.Html(cache.GetOrRenderPage(GetPageKey(http), runs.Revision, Render));
         });
@@ -80,6 +83,26 @@ internal static class PageRoutes
             return TypedResults.ServerSentEvents(
                 WatchChangesAsync(cache, http, after, lifetime.ApplicationStopping, http.RequestAborted));
         }).DisableRequestTimeout();
+    }
+
+    /// <summary>Answers a browser that opens an unknown path with a page. It follows the routing.</summary>
+    /// <param name="app">The server.</param>
+    /// <param name="metadata">The metadata of the server's pages.</param>
+    public static void UseNotFoundPage(this IApplicationBuilder app, params object[] metadata)
+    {
+        static Task RespondAsync(HttpContext http) =>
+            http.Reject("There is no page at this address.", StatusCodes.Status404NotFound).ExecuteAsync(http);
+
+        var notFound = new Endpoint(RespondAsync, new EndpointMetadataCollection(metadata), "unknown page");
+        app.Use((http, next) =>
+        {
+            if (http.GetEndpoint() is null && IsNavigation(http) && !http.Request.Path.StartsWithSegments("/api"))
+            {
+                http.SetEndpoint(notFound);
+            }
+
+            return next(http);
+        });
     }
 
     /// <summary>Maps a route below the URL of a run.</summary>
@@ -203,14 +226,15 @@ internal static class PageRoutes
     /// <summary>Returns an error page for browser navigation, and plain text for scripts and frames.</summary>
     internal static IResult Reject(this HttpContext http, string problem, int status)
     {
-        var headers = http.Request.Headers;
         http.Response.StatusCode = status;
-        var isNavigation = headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
-            && headers["Sec-Fetch-Dest"] != "iframe";
-        return isNavigation
+        return IsNavigation(http)
             ? http.Error(new ErrorView(new PageFrame("This page cannot be shown", "", "error"), problem))
             : Results.Text(problem, "text/plain; charset=utf-8");
     }
+
+    private static bool IsNavigation(HttpContext http) =>
+        http.Request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
+        && http.Request.Headers["Sec-Fetch-Dest"] != "iframe";
 
     /// <summary>Yields an event whenever the caller's runs have changed.</summary>
     private static async IAsyncEnumerable<SseItem<string>> WatchChangesAsync(

@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -85,6 +86,9 @@ public static class HttpApi
         app.UseSessionPaths();
         app.UseLoginSecrets();
         app.UseRouting();
+        app.UseNotFoundPage(
+            app.Services.GetRequiredService<RunCache>(), new BrowserPageMetadata(),
+            new AuthorizeAttribute(Callers.Viewer));
         app.UseAuthentication();
         app.UseRateLimiter();
         app.UseRequestTimeouts();

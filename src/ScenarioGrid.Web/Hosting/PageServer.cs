@@ -46,6 +46,7 @@ public static class PageServer
         app.UseSessionPaths();
         app.Use(access.InvokeAsync);
         app.UseRouting();
+        app.UseNotFoundPage(runs);
         app.UseParameterCheck();
         app.MapPages(runs);
         app.MapWhatIfStream(runs);

@@ -29,6 +29,8 @@ public sealed class ClusterView(
         (FormattableString.Invariant($"{cluster.TasksRunning:N0}"), "tasks running"),
     ];
 
+    public IReadOnlyList<LostRow> Lost => field ??= [.. cluster.Lost.Select(CreateLostRow)];
+
     public IEnumerable<SiloRow> Silos => cluster.Silos.Select(CreateSiloRow);
 
     public IReadOnlyList<CampaignRow> Campaigns => field ??= [.. running.Select(CreateCampaignRow)];
@@ -58,6 +60,10 @@ public sealed class ClusterView(
         Uptime = RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.StartedMs) / 1000.0),
     };
 
+    private LostRow CreateLostRow(LostSilo silo) => new(
+        silo.Silo, silo.Host, FormattableString.Invariant($"{silo.Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC"),
+        RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.Time.ToUnixTimeMilliseconds()) / 1000.0));
+
     private CampaignRow CreateCampaignRow(RunStatusView run)
     {
         var tasks = BusyWorkers.SelectMany(worker => worker.Split(SiloSummary.TaskSeparator)).ToList();
@@ -78,6 +84,8 @@ public sealed class ClusterView(
 
         public required string Uptime { get; init; }
     }
+
+    public sealed record LostRow(string Name, string Host, string Time, string Age);
 
     public sealed record CampaignRow(RunStatusView Run, string WorkerShare);
 }

@@ -20,6 +20,9 @@ public sealed class RunListView(
 
     public PageFrame Frame => new("Campaigns", PageUrls.Home) { Revision = revision };
 
+    /// <summary>The command that starts a run where these runs are.</summary>
+    public string StartCommand { get; init; } = "run";
+
     public string TextFilter => text;
 
     public string StateFilter => state;

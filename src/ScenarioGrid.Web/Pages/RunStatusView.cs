@@ -14,7 +14,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
 
     public string Owner => run.Owner;
 
-    public string Verdict => run.VerdictAndVersion;
+    public string Verdict => (run with { Verdict = run.Headline ?? run.Verdict }).VerdictAndVersion;
 
     /// <inheritdoc cref="RunListItem.OtherVersion"/>
     public string? OtherVersion => run.OtherVersion;
@@ -32,9 +32,16 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
 
     public string Progress => FormattableString.Invariant($"{run.Done:N0} of {run.Cells:N0}");
 
+    /// <summary>True if the sweep is complete, and the checks of its best configurations are running.</summary>
+    public bool IsChecking => IsRunning && run.Done >= run.Cells;
+
     public string Tasks => run.Tasks;
 
-    public string TimeRemaining => run.SecondsLeft is { } seconds ? FormatDuration(seconds) : "";
+    public string TimeRemaining => run.SecondsLeft switch
+    {
+        { } seconds => $"{FormatDuration(seconds)} of the sweep",
+        _ => IsChecking ? "the checks" : "",
+    };
 
     /// <summary>The time since the start, such as "5 minutes ago", or null if it is unknown.</summary>
     public string? Started =>
@@ -56,10 +63,15 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { Done: 0 } => "There are no results yet.",
         { OtherVersion: { } version } => $"This run was {VerdictText.DescribeVersion(version)}.",
         { State: "completed" } => "",
+        _ when IsChecking => "The checks are running, so the recommendation may still change.",
         { State: "running" } => "The run is not complete, so the recommendation may still change.",
-        { Owner.Length: > 0 } => "The report covers only some of the configurations.",
-        _ => $"The report covers only some of the configurations. Continue with: scenariogrid resume {run.Id}",
+        { Owner.Length: > 0 } => Gap,
+        _ => $"{Gap} Continue with: scenariogrid resume {run.Id}",
     };
+
+    private string Gap => run.Done >= run.Cells
+        ? "The checks after the sweep did not finish, so there is no verdict."
+        : "The report covers only some of the configurations.";
 
     internal static string FormatDuration(double seconds) => Figures.Format(Math.Round(seconds), Second.Info);
 }

@@ -43,12 +43,18 @@
     }
   };
 
+  const editedForms = new WeakSet();
+  addEventListener('change', ({ target }) => target.form && editedForms.add(target.form));
+
   const applyUpdate = updated => {
     const [main, incoming] = [document, updated].map(page => page.querySelector('main'));
-    // A new run shifts the rows below it, so check boxes are restored by value and not by position.
+    // A new run or snapshot shifts the entries below it, so choices are restored by value and not by position.
+    const chosenValues = [...main.querySelectorAll('select')].filter(list => editedForms.has(list.form))
+      .map(list => [list, list.value]);
     const checkedValues = [...main.querySelectorAll('input:checked')].map(box => box.value);
     patchNode(main, incoming);
     main.querySelectorAll('[type=checkbox]').forEach(box => { box.checked = checkedValues.includes(box.value); });
+    chosenValues.forEach(([list, value]) => { list.value = value; });
     if (updated.querySelector('iframe')) updateReport(document.querySelector('iframe'), updated.querySelector('iframe'));
   };
 

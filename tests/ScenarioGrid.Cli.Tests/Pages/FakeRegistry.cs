@@ -6,9 +6,9 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 /// <summary>Registered instances for the pages to read. Their snapshots fill more than one page.</summary>
 internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
 {
-    public const int Versions = 120;
-
     private const string Markup = FakeMonitors.Markup;
+
+    public int Versions { get; set; } = 120;
 
     public Task<InstanceStatus[]> ListInstancesAsync(Caller caller)
     {
@@ -98,7 +98,7 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
 
     private SnapshotSummary CreateSummary(int version)
     {
-        if (version is < 1 or > Versions)
+        if (version < 1 || version > Versions)
         {
             throw new GridException(GridErrorCode.UnknownSnapshot, $"there is no version {version}");
         }

@@ -45,6 +45,29 @@ public sealed class MonitorChartTests
     }
 
     [Fact]
+    public void A_changed_amount_keeps_the_earlier_estimates_and_their_verdicts()
+    {
+        var strict = FakeMonitors.CreateReading("loss", 1, 0.5);
+        MonitorEntry[] entries =
+            [Evaluate(0, MonitorState.Fail) with { Limits = [strict] }, Evaluate(1, MonitorState.Pass)];
+        var timeline = new StatusTimeline(CreateStatus(MonitorState.Pass), entries, Start.AddHours(2));
+
+        var chart = MonitorCharts.CreateLimit(new LimitView(Reading, isCurrent: true), timeline);
+
+        var plot = Assert.IsType<CartesianPlot>(Assert.Single(chart.Plots));
+        Assert.Equal([ChartColour.Bad, ChartColour.Good], plot.Series[1].Points.Select(point => point.Colour));
+        Assert.Equal([0.5, 2], plot.Series[2].Points.Select(point => point.Y).Distinct());
+        Assert.Null(plot.Y.Limit);
+    }
+
+    [Theory]
+    [InlineData("bridge.stolen@theft.p95", null, "theft")]
+    [InlineData("bridge.stolen@theft.p95", "slow", "theft, slow")]
+    [InlineData("bridge.stolen.p95", null, "base case")]
+    public void A_limit_names_its_case(string measure, string? stressCase, string expected) =>
+        Assert.Equal(expected, (Reading with { Measure = measure, Case = stressCase }).DescribeCase());
+
+    [Fact]
     public void An_older_page_ends_with_its_last_entry()
     {
         MonitorEntry[] entries = [Evaluate(0, MonitorState.Pass), Evaluate(1, MonitorState.Pass)];

@@ -67,6 +67,21 @@ public sealed partial class MonitorPagesTests
         Assert.True(await page.Locator("details pre").IsVisibleAsync());
     }
 
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task A_new_snapshot_keeps_the_chosen_versions()
+    {
+        var page = await _site.OpenAsync("instances/local:aave");
+        await page.SelectOptionAsync("[name=from]", "100");
+        _registry.Versions++;
+
+        await RefreshAsync(page);
+
+        await Expect(page.Locator("[name=to] option").First).ToHaveAttributeAsync("value", "121");
+        await Expect(page.Locator("[name=from]")).ToHaveValueAsync("100");
+        await Expect(page.Locator("[name=to]")).ToHaveValueAsync("120");
+    }
+
     /// <summary>Makes a page request an update without waiting for its timer.</summary>
     private static async Task RefreshAsync(IPage page) =>
         await page.EvaluateAsync("document.dispatchEvent(new Event('visibilitychange'))");

@@ -10,11 +10,12 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 public sealed partial class MonitorPagesTests : IAsyncLifetime
 {
     private readonly FakeMonitors _monitors = new(DateTimeOffset.UtcNow);
+    private readonly FakeRegistry _registry = new(DateTimeOffset.UtcNow);
     private PageSite _site = null!;
 
     public async Task InitializeAsync() => _site = await PageSite.StartAsync(addServices: services => services
         .AddSingleton<IMonitorService>(_monitors)
-        .AddSingleton<IRegistryService>(new FakeRegistry(DateTimeOffset.UtcNow)));
+        .AddSingleton<IRegistryService>(_registry));
 
     public async Task DisposeAsync() => await _site.DisposeAsync();
 

@@ -42,6 +42,36 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_run_of_another_process_shows_its_checks_and_is_followed_after_it_stops()
+    {
+        using var source = await RunFolder.OpenAsync(small.Run, BuiltInComponents.Catalog);
+        RunFolder Create(string id) =>
+            RunFolder.Create(_site.Root, id, source.Campaign, source.Manifest.BlockPaths, DateTime.UtcNow);
+        using var checking = Create("checking");
+        checking.Add([.. source.Read()]);
+        Create("killed").Dispose();
+
+        var page = await _site.Client.GetStringAsync("/runs/checking");
+
+        Assert.DoesNotContain("Cancel run", page, StringComparison.Ordinal);
+        Assert.Matches("<progress max=\"12\"", page);
+        Assert.Contains("events?after", await _site.Client.GetStringAsync("/runs/killed"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("/nothing/here", true)]
+    [InlineData("/api/v1/nothing", false)]
+    public async Task An_unknown_path_is_a_page_for_a_browser(string path, bool isPage)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { { "Accept", "text/html" } } };
+
+        using var response = await _site.Client.SendAsync(request);
+
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal(isPage, response.Content.Headers.ContentType?.MediaType == "text/html");
+    }
+
+    [Fact]
     public async Task A_malformed_form_is_rejected()
     {
         using var form = new StringContent("text=%00", null, "application/x-www-form-urlencoded");

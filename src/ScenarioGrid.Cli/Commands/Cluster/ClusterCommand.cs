@@ -34,11 +34,10 @@ internal static class ClusterCommand
 
     private static Command Up()
     {
-        var silos = new Option<int>("--silos")
+        var silos = new Option<int?>("--silos")
         {
-            Description = "Number of silo processes",
+            Description = "Number of silo processes (default: 3)",
             HelpName = "n",
-            DefaultValueFactory = _ => 3,
         };
         var port = new Option<int?>("--port")
         {
@@ -47,38 +46,54 @@ internal static class ClusterCommand
         };
         var folder = Folder();
         var connections = ConnectionsOption.Create();
+        var reset = new Option<bool>("--reset") { Description = "Forget the options of earlier starts" };
         var command = new Command("up", "Start a job store and silos on this machine.\n\n"
             + "Waits until they are ready. "
-            + "Earlier campaigns are kept, and silos that have stopped are restarted.\n\n"
+            + "Earlier campaigns are kept, and silos that have stopped are restarted. "
+            + "An option that you omit keeps the value of the last start in that folder.\n\n"
             + "Example: scenariogrid cluster up --silos 3")
         {
-            silos, port, folder, connections,
+            silos, port, folder, connections, reset,
         };
         command.SetAction(async (parsed, stop) =>
         {
-            var count = parsed.GetValue(silos);
-            var firstPort = parsed.GetValue(port);
-            CommonOptions.Require(count is >= 1 and <= MaxSilos, $"--silos must be between 1 and {MaxSilos}");
-            CommonOptions.Require(
-                firstPort is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
             var path = parsed.GetValue(folder)!;
             CommonOptions.Require(path.Length > 0, "--dir needs the name of a folder");
-
-            // Reading the settings here reports a mistake before any process starts.
-            MonitoringSettingsReader.ReadLocal(parsed.GetValue(connections));
-            var terminal = new Terminal(noColor: true);
-            terminal.WriteMessage($"starting a store and {count} silos; logs are in {path}");
-            var manager = new DevClusterManager(path, terminal)
-            {
-                Plugins = Plugin.FindAll(parsed.GetCatalog()),
-                ConnectionsFile = parsed.GetValue(connections) is { } file ? Path.GetFullPath(file) : null,
-            };
-            var state = await manager.UpAsync(count, firstPort, stop);
-            Print(state);
-            await PrintNextStepsAsync(new ClusterFolder(path), terminal);
+            var earlier = parsed.GetValue(reset) ? StartOptions.Default : StartOptions.Read(new ClusterFolder(path));
+            var file = parsed.GetValue(connections)
+                ?? Environment.GetEnvironmentVariable(Setting.ConnectionsFile.Environment);
+            var plugins = Plugin.FindAll(parsed.GetCatalog());
+            CommonOptions.Require(plugins.Count > 0 || earlier.Plugins.Count == 0, "this cluster was started with "
+                + $"plug-ins; add --reset to drop them, or run: {earlier.FormatCommand(new ClusterFolder(path))}");
+            var options = new StartOptions(
+                parsed.GetValue(silos) ?? earlier.Silos, parsed.GetValue(port) ?? earlier.Port,
+                string.IsNullOrEmpty(file) ? earlier.ConnectionsFile : Path.GetFullPath(file),
+                [.. plugins.Select(plugin => plugin.FullPath)]);
+            await UpAsync(new ClusterFolder(path), options, plugins, stop);
             return ExitCode.Ok;
         });
         return command;
+    }
+
+    private static async Task UpAsync(
+        ClusterFolder folder, StartOptions options, IReadOnlyList<Plugin> plugins, CancellationToken stop)
+    {
+        CommonOptions.Require(options.Silos is >= 1 and <= MaxSilos, $"--silos must be between 1 and {MaxSilos}");
+        CommonOptions.Require(options.Port is null or (>= 1024 and <= 65_000), "--port must be between 1024 and 65000");
+
+        // Reading the settings here reports a mistake before any process starts.
+        MonitoringSettingsReader.ReadLocal(options.ConnectionsFile);
+        var terminal = new Terminal(noColor: true);
+        var connected = options.ConnectionsFile is { } file ? $" with the connections in {file}" : "";
+        terminal.WriteMessage($"starting a store and {options.Silos} silos{connected}; logs are in {folder.Path}");
+        var manager = new DevClusterManager(folder.Path, terminal)
+        {
+            Plugins = plugins, ConnectionsFile = options.ConnectionsFile,
+        };
+        var state = await manager.UpAsync(options.Silos, options.Port, stop);
+        (options with { Silos = state.Silos.Count }).Save(folder);
+        Print(state);
+        await PrintNextStepsAsync(folder, terminal);
     }
 
     private static Command Down()

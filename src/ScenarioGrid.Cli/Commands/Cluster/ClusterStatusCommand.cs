@@ -4,6 +4,7 @@ using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Local;
@@ -38,12 +39,14 @@ internal static class ClusterStatusCommand
         {
             var terminal = new Terminal(parsed.GetValue(noColor));
             var address = ClusterOption.FindSpecified(parsed.GetValue(cluster));
-            if (address is null && ClusterState.Read(parsed.GetValue(folder)!) is { } state)
+            var local = new ClusterFolder(parsed.GetValue(folder)!);
+            if (address is null && ClusterState.Read(local.Path) is { } state)
             {
-                ReportExitedProcesses(state, terminal);
-                address = LocalCluster.FindAddress(new ClusterFolder(parsed.GetValue(folder)!))
+                var restart = StartOptions.Read(local).FormatCommand(local);
+                ReportExitedProcesses(state, restart, terminal);
+                address = LocalCluster.FindAddress(local)
                     ?? throw new CommandException(
-                        ExitCode.Unreachable, "no silo is running; start one with: scenariogrid cluster up");
+                        ExitCode.Unreachable, $"no silo is running; start one with: {restart}");
             }
 
             await using var link = await ClusterConnection.OpenAsync(
@@ -56,18 +59,17 @@ internal static class ClusterStatusCommand
     }
 
     /// <summary>Reports each process of a development cluster that has exited.</summary>
-    private static void ReportExitedProcesses(ClusterState state, Terminal terminal)
+    private static void ReportExitedProcesses(ClusterState state, string restart, Terminal terminal)
     {
         foreach (var silo in state.Silos.Where(s => !s.Process.IsAlive))
         {
-            terminal.WriteMessage($"silo {silo.Number} (pid {silo.Process.Pid}) has exited; restart it with: "
-                + FormattableString.Invariant($"scenariogrid cluster up --silos {state.Silos.Count}"));
+            terminal.WriteMessage(
+                $"silo {silo.Number} (pid {silo.Process.Pid}) has exited; restart it with: {restart}");
         }
 
         if (!state.Store.Process.IsAlive)
         {
-            terminal.WriteMessage(
-                $"the store (pid {state.Store.Process.Pid}) has exited; restart it with: scenariogrid cluster up");
+            terminal.WriteMessage($"the store (pid {state.Store.Process.Pid}) has exited; restart it with: {restart}");
         }
     }
 
@@ -77,6 +79,11 @@ internal static class ClusterStatusCommand
         {
             JsonOutput.Print(json => Write(json, status));
             return;
+        }
+
+        foreach (var lost in status.Lost)
+        {
+            terminal.WriteMessage($"silo {lost.Silo} on {lost.Host} was lost at {FormatTime(lost.Time)}");
         }
 
         if (output == "table")
@@ -94,16 +101,18 @@ internal static class ClusterStatusCommand
         }
     }
 
+    private static string FormatTime(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
+
     private static object?[] Row(SiloSummary silo, long nowMs)
     {
-        var started = DateTimeOffset.FromUnixTimeMilliseconds(silo.StartedMs).UtcDateTime;
         return
         [
             silo.Silo, silo.Host, silo.State, silo.Slots.Count(s => s != SiloSummary.Idle), silo.Slots.Length,
             silo.Cells,
             new FormattedValue(silo.PathTicksPerSecond, Terminal.FormatCount(silo.PathTicksPerSecond)),
             silo.ReportAgeMs, silo.Engine,
-            new FormattedValue(started.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
+            new FormattedValue(FormatTime(DateTimeOffset.FromUnixTimeMilliseconds(silo.StartedMs)),
                 Terminal.FormatDuration(Math.Max(0, (nowMs - silo.StartedMs) / 1000.0)) + " ago"),
         ];
     }
@@ -126,6 +135,17 @@ internal static class ClusterStatusCommand
             }
 
             json.WriteStrings("work", silo.Slots);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
+        json.WriteStartArray("lost");
+        foreach (var silo in status.Lost)
+        {
+            json.WriteStartObject();
+            json.WriteString("silo", silo.Silo);
+            json.WriteString("host", silo.Host);
+            json.WriteString("time", FormatTime(silo.Time));
             json.WriteEndObject();
         }
 

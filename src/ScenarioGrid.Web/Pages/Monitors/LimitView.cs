@@ -23,6 +23,8 @@ public sealed class LimitView(LimitReading reading, bool isCurrent)
     /// <summary>The condition, such as "&lt; 2.5M USD".</summary>
     public string Condition => $"{reading.Comparison} {reading.LimitText}";
 
+    public string Case => reading.DescribeCase();
+
     public BadgeView Badge => isCurrent ? BadgeView.FromVerdict(reading.Verdict) : new BadgeView("not current");
 
     public UnitInfo Unit => reading.Unit switch

@@ -43,14 +43,21 @@ public static class MonitorCharts
             new("Evaluations", SeriesStyle.Points, ChartColour.Accent, points),
         ];
 
-        double[] values = [limit.Reading.Limit, .. points.Select(point => point.Y).Where(double.IsFinite)];
+        // One green area would cover periods that another amount judged, so a changed limit is drawn as a line.
+        ChartPoint[] bounds = [.. timeline.Periods.SelectMany(period =>
+            Extend(new ChartPoint(0, Find(limit, period.Evaluation)?.Limit ?? double.NaN), period))];
+        var hasChanged = bounds.Any(bound => !double.IsNaN(bound.Y) && bound.Y != limit.Reading.Limit);
+        series = hasChanged ? [.. series, new("Limit", SeriesStyle.Line, ChartColour.Bad, bounds)] : series;
+
+        double[] values = [limit.Reading.Limit, .. points.Concat(bounds).Select(p => p.Y).Where(double.IsFinite)];
         var isWide = values.Min() > 0 && values.Max() > MaxLinearRatio * values.Min();
         var axis = ChartAxis.Create("", limit.Unit, values) with
         {
             Scale = isWide ? ChartScale.Logarithmic : ChartScale.Fitted,
-            Limit = new AxisLimit(limit.Reading.Limit, limit.IsUpperLimit),
+            Limit = hasChanged ? null : new AxisLimit(limit.Reading.Limit, limit.IsUpperLimit),
         };
-        var caption = $"Estimates with 95 % intervals. Green area: {limit.Reading.Text}. Hollow points are not valid.";
+        var key = hasChanged ? "Red line: the limit at each time, now" : "Green area:";
+        var caption = $"Estimates with 95 % intervals. {key} {limit.Reading.Text}. Hollow points are not valid.";
         return new Chart("limit", limit.Name, caption, [CreatePlot(timeline, axis, series)]);
     }
 
@@ -61,9 +68,16 @@ public static class MonitorCharts
         return new CartesianPlot(x, y, series) { Ranges = [.. gaps] };
     }
 
+    /// <summary>Returns the result for the same figure in an evaluation, whose limit may have had another amount.
+    /// </summary>
+    private static LimitReading? Find(LimitView limit, MonitorEntry? entry) => entry?.Limits
+        .Where(other => other.Measure == limit.Reading.Measure)
+        .Where(other => new LimitView(other, isCurrent: true).IsUpperLimit == limit.IsUpperLimit)
+        .OrderBy(other => other.Text != limit.Reading.Text).FirstOrDefault();
+
     private static ChartPoint? CreatePoint(LimitView limit, MonitorEntry? entry)
     {
-        if (entry?.Limits.FirstOrDefault(other => other.Text == limit.Reading.Text) is not { } reading)
+        if (entry is null || Find(limit, entry) is not { } reading)
         {
             return null;
         }
@@ -71,7 +85,8 @@ public static class MonitorCharts
         var view = new LimitView(reading, MonitorText.HasResult(entry.State));
         var badge = view.IsCurrent ? view.Badge : MonitorText.CreateBadge(entry.State);
         var time = MonitorText.FormatTime(entry.Time);
-        string[] tooltip = [time, $"{reading.ValueText} ({view.Interval})", badge.Text, reading.Case ?? "Scenario"];
+        string[] tooltip =
+            [time, $"{reading.ValueText} ({view.Interval})", $"{badge.Text}, limit {view.Condition}", view.Case];
 
         // A result without a finite estimate must not appear within the limit.
         var value = reading.Value ?? (limit.IsUpperLimit ? double.PositiveInfinity : double.NaN);

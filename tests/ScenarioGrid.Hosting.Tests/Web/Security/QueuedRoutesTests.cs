@@ -12,6 +12,7 @@ public sealed class QueuedRoutesTests
     [Theory]
     [InlineData("POST", "/what-if/check")]
     [InlineData("POST", "/what-if/live")]
+    [InlineData("POST", "/what-if/download")]
     [InlineData("POST", "/what-if")]
     [InlineData("GET", "/what-if")]
     [InlineData("POST", "/api/v1/what-if")]

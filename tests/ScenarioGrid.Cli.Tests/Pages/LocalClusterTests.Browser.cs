@@ -1,0 +1,95 @@
+using System.Text.RegularExpressions;
+using Microsoft.Playwright;
+using ScenarioGrid.Cli.DevCluster;
+using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Local;
+using ScenarioGrid.Client.Security;
+using static Microsoft.Playwright.Assertions;
+
+namespace ScenarioGrid.Cli.Tests.Pages;
+
+/// <summary>The pages of real silos that <c>cluster up</c> started, and that need a token.</summary>
+[Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
+public sealed class LocalClusterTests : IAsyncLifetime
+{
+    private readonly TempFolder _folder = new();
+
+    private ClusterFolder Files => new(_folder[".scenariogrid"]);
+
+    private ClusterState State => ClusterState.Read(Files.Path)!;
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        await RunAsync("cluster", "down");
+        _folder.Dispose();
+    }
+
+    [SkippableFact]
+    public async Task A_what_if_keeps_its_text_through_the_login_and_its_replay_names_the_cluster()
+    {
+        await using var browser = await Browser.StartAsync();
+        (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
+        var page = await browser.OpenAsync(new Uri(State.Urls[0], "what-if?tab=yaml"));
+        await LogInAsync(page);
+        await Expect(page.Locator("#facts")).ToContainTextAsync("configurations");
+        await EditorPageTests.ReplaceAsync(page, "[^]*", await File.ReadAllTextAsync(SmallRun.File));
+        await Expect(page.Locator("#estimates:not([aria-busy])")).ToContainTextAsync("olume");
+
+        var link = new Uri(page.Url);
+        await page.Context.ClearCookiesAsync();
+        await EditorPageTests.ReplaceAsync(page, "^seed: 7", "seed: 8");
+        await Expect(page.Locator("#facts")).ToContainTextAsync("the session has ended");
+        page = await browser.OpenAsync(link);
+        await LogInAsync(page);
+
+        await Expect(page.Locator("#estimates:not([aria-busy])")).ToContainTextAsync("olume");
+        await Browser.ClickMovingButtonAsync(page, "Run all checks");
+        await Expect(page.Locator("main .badge")).ToHaveTextAsync("completed");
+        await page.GetByLabel("Pages of the run").GetByText("Replay").ClickAsync();
+        await Expect(page.Locator("#reproduce pre")).ToContainTextAsync("trace small-01 --cluster local --cell");
+        await Expect(page.Locator("nav .user")).ToContainTextAsync("Log out");
+    }
+
+    [SkippableFact]
+    public async Task A_killed_silo_is_shown_and_restarted_with_the_options_of_the_first_start()
+    {
+        await using var browser = await Browser.StartAsync();
+        SecretFile.Write(_folder["connections.yaml"], "endpoints: {node: \"http://127.0.0.1:1\"}\n");
+        (await RunAsync("cluster", "up", "--silos", "2", "--connections-file", "connections.yaml")).Expect(ExitCode.Ok);
+        var page = await browser.OpenAsync(new Uri(State.Urls[0], "cluster"));
+        await LogInAsync(page);
+        await Expect(page.Locator(".tile b").First).ToHaveTextAsync("2 of 2");
+        var killed = State.Silos[1];
+
+        killed.Process.Kill();
+
+        await Expect(page.Locator("#lost tbody tr")).ToContainTextAsync([$":{killed.SiloPort}@"]);
+        await Browser.SaveScreenshotAsync(page, "cluster-lost");
+        var status = await RunAsync("cluster", "status");
+        Assert.Contains("was lost at", status.Error, StringComparison.Ordinal);
+        var advice = Regex.Match(status.Error, "restart it with: scenariogrid (.*)").Groups[1].Value;
+        (await RunAsync(advice.Split(' '))).Expect(ExitCode.Ok);
+        Assert.Equal(2, State.Urls.Count);
+
+        // Silos that leave are not lost.
+        (await RunAsync("cluster", "down")).Expect(ExitCode.Ok);
+        (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
+        Assert.EndsWith("connections.yaml", State.ConnectionsFile, StringComparison.Ordinal);
+        Assert.Single((await RunAsync("cluster", "status")).ErrorLines, line => line.Contains("was lost at"));
+    }
+
+    private async Task LogInAsync(IPage page)
+    {
+        await page.GetByLabel("Token").FillAsync(SecretFile.Read(Files.TokenFile)!);
+        await page.GetByLabel("Token").PressAsync("Enter");
+    }
+
+    private async Task<CliResult> RunAsync(params string[] args)
+    {
+        using var child = CliProcess.StartIn(_folder.Path, args);
+        return await child.WaitForExitAsync();
+    }
+}
