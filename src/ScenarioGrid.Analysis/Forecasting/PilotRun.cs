@@ -55,6 +55,10 @@ internal sealed class PilotRun
 
     private static double CpuSeconds => Environment.CpuUsage.TotalTime.TotalSeconds;
 
+    /// <summary>The work of an exhaustive sweep.</summary>
+    private double SweepPathTicks =>
+        (double)_plan.Cells.Count * _campaign.Paths * _campaign.Ticks * (1 + _campaign.StressCases.All.Count);
+
     /// <summary>Simulates a little. Chunks start small, because a tick of a large book or rule can take long.</summary>
     private void Advance(CellRunner runner)
     {
@@ -67,6 +71,8 @@ internal sealed class PilotRun
     private long SelectCell(int position) => (long)((0.5 + position * GoldenStep) % 1 * _plan.Cells.Count);
 
     /// <summary>Simulates until the JIT compiler has optimised the code. Returns the CPU time and the work.</summary>
+    /// <remarks>It does no more work than the sweep, because a small campaign runs on code that is still cold.
+    /// </remarks>
     private (double Seconds, long PathTicks) WarmUp()
     {
         var start = CpuSeconds;
@@ -75,7 +81,8 @@ internal sealed class PilotRun
         var pathTicksUntilQuiet = 0L;
         var quietSince = start;
         var methods = JitInfo.GetCompiledMethodCount();
-        while (CpuSeconds - quietSince < QuietSeconds && CpuSeconds - start < MaxWarmUpSeconds)
+        while (CpuSeconds - quietSince < QuietSeconds && CpuSeconds - start < MaxWarmUpSeconds
+            && pathTicks < SweepPathTicks)
         {
             if (runner.IsDone)
             {
@@ -110,9 +117,7 @@ internal sealed class PilotRun
             pathTicks += runner.PathTicks;
             Rate = (CpuSeconds - start) / Math.Max(1, pathTicks);
             _results.AddRange(runner.TakeResults());
-            var sweepSeconds = Rate * _plan.Cells.Count * _campaign.Paths * _campaign.Ticks
-                * (1 + _plan.Campaign.StressCases.All.Count);
-            if (CpuSeconds - start >= Math.Clamp(ShareOfSweep * sweepSeconds, MinSeconds, MaxSeconds))
+            if (CpuSeconds - start >= Math.Clamp(ShareOfSweep * Rate * SweepPathTicks, MinSeconds, MaxSeconds))
             {
                 return;
             }

@@ -204,7 +204,7 @@ internal static class EditorRoutes
     /// </summary>
     private static string SerialiseCompletions(ComponentCatalog catalog) => JsonSerializer.Serialize(new
     {
-        schema = JsonSerializer.Deserialize<JsonElement>(XmlDocs.CreateSchema(catalog)),
+        schema = JsonSerializer.Deserialize<JsonElement>(SchemaFile.Get(catalog)),
         measures = catalog.Components.Values.ToDictionary(k => k.Name, k => k.Ports
             .Where(p => p.Aggregation != Aggregation.None).Select(p => new { name = p.Name, text = p.DisplayName })),
         statistics = StatisticCatalog.Names,

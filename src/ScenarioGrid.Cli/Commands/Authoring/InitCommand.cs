@@ -396,7 +396,7 @@ internal sealed class InitCommand
         string[] files = [campaign, schema, .. inputs.Select(input => Path.Combine(folder, input))];
         var reserved = Array.ConvertAll(files, ReserveNew);
         Directory.CreateDirectory(folder);
-        reserved[1].Write(XmlDocs.CreateSchema(parsed.GetDocumentedCatalog()) + "\n");
+        reserved[1].Write(SchemaFile.Get(parsed.GetDocumentedCatalog()));
         reserved[0].Write(to => to.Write(text));
         Array.ForEach(files, Terminal.WriteLine);
         return campaign;

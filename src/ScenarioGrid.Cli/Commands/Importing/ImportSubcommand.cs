@@ -148,7 +148,7 @@ internal sealed class ImportSubcommand
         var result = await importer.RunAsync(GetOptions(parsed, terminal), stop);
         Terminal.WriteError($"finished after {result.RequestCount} requests");
         var files = ImportFiles.Format(result);
-        files.Add(ImportFiles.Schema, XmlDocs.CreateSchema(parsed.GetDocumentedCatalog()) + "\n");
+        files.Add(ImportFiles.Schema, SchemaFile.Get(parsed.GetDocumentedCatalog()));
         Action<IReadOnlyDictionary<string, string>, string> write = isUpdate ? ImportFiles.Update : ImportFiles.Write;
         write(files, folder);
         Print(result, terminal);

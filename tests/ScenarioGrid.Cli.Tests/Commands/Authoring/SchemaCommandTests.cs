@@ -90,6 +90,7 @@ public class SchemaCommandTests
         var generated = (await ConsoleRun.RunAsync("schema")).Expect(ExitCode.Ok).Out;
         Assert.True(committed.ReplaceLineEndings() == generated.ReplaceLineEndings(),
             "regenerate it with: scenariogrid schema > examples/scenariogrid.schema.json");
+        Assert.Equal(committed, SchemaFile.Get(BuiltInComponents.Catalog));
     }
 
     private static IReadOnlyList<string> Faults(byte[] yaml) =>
