@@ -151,7 +151,7 @@ public class RemoteFailureTests(SmallRun run)
         var bytes = await File.ReadAllBytesAsync(part);
         bytes[bytes.Length / 2] ^= 1;
         await File.WriteAllBytesAsync(part, bytes);
-        Assert.EndsWith($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}",
+        Assert.Contains($"fetch it again with: scenariogrid show small-01 --cluster {cluster.Address}; or compute",
             Assert.Single(
                 (await ConsoleRun.RunAsync(export)).Expect(ExitCode.NotFound).ErrorLines), StringComparison.Ordinal);
         Assert.Equal(before, (await RunOnAsync(cluster, show)).Expect(ExitCode.Ok).Out);

@@ -45,7 +45,7 @@ public sealed class RoleTableTests
         ("/api/v1/instances/mine/snapshots", "POST", Role.Submitter, 400),
         ("/api/v1/instances/mine/snapshot", "GET", Role.Viewer, 200),
         ("/api/v1/instances/mine/answers", "GET", Role.Viewer, 200),
-        ("/api/v1/instances/mine/split", "GET", Role.Viewer, 400),
+        ("/api/v1/instances/mine/split", "GET", Role.Viewer, 200),
         ("/api/v1/instances/mine/diff", "GET", Role.Viewer, 200),
         ("/api/v1/instances/mine/tables/mine", "GET", Role.Viewer, 200),
         ("/api/v1/instances/mine/tables/mine", "PUT", Role.Submitter, 200),

@@ -15,7 +15,7 @@ public class LibraryFindingsTests
     private static readonly FindingCode[] Remarks =
     [
         FindingCode.Shortlist, FindingCode.FiguresCutOff, FindingCode.Closest, FindingCode.PassedOver,
-        FindingCode.MorePaths, FindingCode.LimitReached,
+        FindingCode.MorePaths, FindingCode.LimitReached, FindingCode.LimitBlocks,
     ];
 
     [Fact]

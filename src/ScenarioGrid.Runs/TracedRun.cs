@@ -1,9 +1,8 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Runs;
 
-namespace ScenarioGrid.Reporting.Tracing;
+namespace ScenarioGrid.Runs;
 
 /// <summary>The results of a run that the replay of a path needs, on a page or in a terminal.</summary>
 public static class TracedRun
