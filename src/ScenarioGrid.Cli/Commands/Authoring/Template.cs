@@ -14,13 +14,13 @@ internal sealed record Template(string Name, string Subject, LendingProtocol? Le
     /// <summary>The templates, in the order in which they are offered.</summary>
     public static IReadOnlyList<Template> All { get; } =
     [
-        new("aave-v3", "The liquidation threshold of an Aave v3 collateral", LendingProtocol.AaveV3),
-        new("morpho", "The LLTV of a Morpho Blue market", LendingProtocol.Morpho),
-        new("compound", "The liquidation threshold of a Compound collateral", LendingProtocol.Compound),
-        new("maker", "The liquidation ratio of a Maker (Sky) vault type", LendingProtocol.Maker),
+        new("aave-v3", "The supply cap of an Aave v3 collateral", LendingProtocol.AaveV3),
+        new("morpho", "A vault's cap on a Morpho Blue market", LendingProtocol.Morpho),
+        new("compound", "The supply cap of a Compound collateral", LendingProtocol.Compound),
+        new("maker", "The debt ceiling of a Maker (Sky) vault type", LendingProtocol.Maker),
         new(Exchange, "The margin and insurance fund of perpetual futures"),
         new("options", "The portfolio margin of an options exchange"),
-        new("bridge", "The signer threshold of a multisig bridge"),
+        new("bridge", "The outflow limit of a multisig bridge"),
         new("rollup", "The challenge window and watchers of an optimistic rollup"),
         new("governance", "The quorum and timelock of a DAO"),
         new("treasury", "The token sales and runway of a treasury"),
