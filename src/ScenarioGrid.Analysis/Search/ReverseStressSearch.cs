@@ -21,6 +21,9 @@ public sealed record StressEvaluation(double[] Severities, CellResult Result, IR
 
     /// <summary>True if a point estimate violates its limit.</summary>
     public bool ViolatesLimit => Limits.Any(t => t.Margin < 0);
+
+    /// <summary>True if a limit fails at 95 % confidence.</summary>
+    public bool FailsLimit => Limits.Any(t => t.Verdict == Verdict.Fail);
 }
 
 /// <summary>The mildest stress case along a direction in which a configuration violates a limit.</summary>
@@ -72,10 +75,13 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// <summary>Number of points that each round tries between the last pass and the first failure.</summary>
     private const int PointsPerBracket = 4;
 
-    /// <summary>Number of rounds per direction.</summary>
-    private const int Rounds = 3;
+    /// <summary>Number of rounds that narrow the bracket of a direction.</summary>
+    private const int Refinements = 2;
 
     private static readonly double[] ScanDistances = [0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16];
+
+    /// <summary>The distances after which a scan looks whether it has found a failure.</summary>
+    private static readonly double[] ScanStops = [1, 4, 16];
 
     /// <summary>The step sizes by which the direction of the combined stress is rotated, one after the other.</summary>
     private static readonly double[] Rotations = [0.5, 0.25, 0.125];
@@ -86,6 +92,8 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// Largest distance from the base case that is tried (see <see cref="StressEvaluation.Distance"/>).
     /// </summary>
     public static double MaxDistance => ScanDistances[^1];
+
+    private static int MaxCasesPerDirection => ScanDistances.Length + Refinements * PointsPerBracket;
 
     /// <summary>Receives the state of the search after each round, or null.</summary>
     public Action<ReverseStressProgress>? Progress { get; init; }
@@ -117,9 +125,10 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
                 Normalise([.. current.Select((value, i) => i == axis ? Math.Max(0, value + step) : value)]);
             double[][] rotated = [.. Enumerable.Range(0, current.Length)
                 .SelectMany(axis => new[] { Rotate(axis, rotation), Rotate(axis, -rotation) })
-                .Where(l => l.All(double.IsFinite))];
+                .Where(l => l.All(double.IsFinite) && !l.SequenceEqual(Normalise(current)))];
             later = CountRotated(Rotations.Length - index - 1);
-            var points = await SearchAlongAsync(rotated, SearchPhase.OtherCombinations, later);
+            var points = await SearchAlongAsync(
+                rotated, SearchPhase.OtherCombinations, later, best.Evaluation.Distance);
             var nearer = points.OfType<BreakingPoint>()
                 .Where(p => p.Evaluation.Distance < best.Evaluation.Distance)
                 .MinBy(p => p.Evaluation.Distance);
@@ -141,20 +150,26 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     /// <param name="directions">The directions, each of length 1.</param>
     /// <param name="phase">The phase of the search.</param>
     /// <param name="later">The largest number of directions that the search may try afterwards.</param>
-    private async Task<BreakingPoint?[]> SearchAlongAsync(double[][] directions, SearchPhase phase, int later)
+    /// <param name="within">The distance beyond which a breaking point is of no use, and may be left inexact.</param>
+    private async Task<BreakingPoint?[]> SearchAlongAsync(
+        double[][] directions, SearchPhase phase, int later, double within = double.PositiveInfinity)
     {
         var tried = directions.Select(_ => new SortedDictionary<double, StressEvaluation>()).ToArray();
-        for (var round = 0; round < Rounds; round++)
+        var unscanned = Array.ConvertAll(directions, direction => new Queue<double>(GetScanDistances(direction)));
+        double[] stops = double.IsFinite(within) ? [within, MaxDistance] : ScanStops;
+        for (var round = 0; round < stops.Length + Refinements; round++)
         {
             (int Direction, double Distance)[] requests =
             [
                 .. from index in Enumerable.Range(0, directions.Length)
-                   from distance in GetNextDistances(directions[index], tried[index], round)
+                   from distance in round < stops.Length
+                       ? TakeUpTo(unscanned[index], stops[round])
+                       : Refine(tried[index], within)
                    select (index, distance),
             ];
             if (requests.Length == 0)
             {
-                break;
+                continue;
             }
 
             double[][] severities =
@@ -164,34 +179,44 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
             foreach (var ((direction, distance), evaluation) in computed)
             {
                 tried[direction][distance] = evaluation;
+                if (evaluation.ViolatesLimit ? evaluation.FailsLimit : distance >= within)
+                {
+                    unscanned[direction].Clear();
+                }
             }
 
             _casesDone += requests.Length;
             Bracket[] brackets = [.. tried.Select(FindBracket)];
-            var refinements = brackets.Count(b => double.IsFinite(b.High)) * (Rounds - round - 1) * PointsPerBracket;
-            var casesPerDirection = ScanDistances.Length + (Rounds - 1) * PointsPerBracket;
-            Progress?.Invoke(new(phase, brackets, _casesDone, refinements + later * casesPerDirection));
+            var open = tried.Zip(unscanned).Count(one => one.Second.Count > 0 || Refine(one.First, within).Any());
+            var refinements = open * Math.Min(Refinements, stops.Length + Refinements - round - 1) * PointsPerBracket;
+            var left = unscanned.Sum(scan => scan.Count) + refinements + later * MaxCasesPerDirection;
+            Progress?.Invoke(new(phase, brackets, _casesDone, left));
         }
 
         return [.. tried.Select(FindBreakingPoint)];
     }
 
-    /// <summary>
-    /// Returns the distances to try next. The first round scans the whole direction. Later rounds refine the bracket
-    /// between the last pass and the first failure.
-    /// </summary>
-    private IEnumerable<double> GetNextDistances(
-        double[] direction, SortedDictionary<double, StressEvaluation> tried, int round)
+    private IEnumerable<double> GetScanDistances(double[] direction)
     {
-        if (round == 0)
-        {
-            var end = direction.Zip(maxSeverities).Where(l => l.First > 0).Min(l => l.Second / l.First);
-            var scan = ScanDistances.Where(distance => distance < end);
-            return scan.Append(Math.Min(end, ScanDistances[^1])).Distinct();
-        }
+        var end = direction.Zip(maxSeverities).Where(l => l.First > 0).Min(l => l.Second / l.First);
+        return ScanDistances.Where(distance => distance < end).Append(Math.Min(end, MaxDistance)).Distinct();
+    }
 
+    /// <summary>Removes distances from a scan, up to the first that reaches a stop.</summary>
+    private static IEnumerable<double> TakeUpTo(Queue<double> scan, double stop)
+    {
+        var distance = 0.0;
+        while (distance < stop && scan.TryDequeue(out distance))
+        {
+            yield return distance;
+        }
+    }
+
+    /// <summary>Returns distances between the last pass and the first failure, if a useful one can be there.</summary>
+    private static IEnumerable<double> Refine(SortedDictionary<double, StressEvaluation> tried, double within)
+    {
         var (passing, failing) = FindBracket(tried);
-        return double.IsInfinity(failing)
+        return double.IsInfinity(failing) || passing >= within
             ? []
             : Enumerable.Range(1, PointsPerBracket)
                 .Select(i => passing + (failing - passing) * i / (PointsPerBracket + 1));
@@ -212,8 +237,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
     {
         foreach (var (distance, evaluation) in tried.Where(t => t.Value.ViolatesLimit))
         {
-            if (evaluation.Limits.Any(t => t.Verdict == Verdict.Fail)
-                || tried.All(t => t.Key < distance || t.Value.ViolatesLimit))
+            if (evaluation.FailsLimit || tried.All(t => t.Key < distance || t.Value.ViolatesLimit))
             {
                 return new(distance, evaluation);
             }
@@ -231,7 +255,7 @@ public sealed class ReverseStressSearch(IReadOnlyList<double> maxSeverities, Str
 
         var lastPass = tried.TakeWhile(t => t.Value.Limits.All(v => v.Verdict == Verdict.Pass))
             .Select(t => t.Key).Where(d => d < distance).DefaultIfEmpty(0).Last();
-        var firstFailure = tried.Where(t => t.Key >= distance && t.Value.Limits.Any(v => v.Verdict == Verdict.Fail))
+        var firstFailure = tried.Where(t => t.Key >= distance && t.Value.FailsLimit)
             .Select(t => t.Key).DefaultIfEmpty(double.PositiveInfinity).First();
         return new BreakingPoint(failing, lastPass, firstFailure);
     }

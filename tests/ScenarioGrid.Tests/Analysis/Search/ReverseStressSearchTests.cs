@@ -37,7 +37,8 @@ public class ReverseStressSearchTests
         await search.SearchCombinedAsync(await search.SearchSingleAsync());
 
         var brackets = reports.Where(r => r.Phase == SearchPhase.SingleStresses).Select(r => r.Brackets[0]).ToList();
-        Assert.Equal([1, 0.2, 0.04], brackets.Select(bracket => Math.Round(bracket.High - bracket.Low, 9)));
+        var widths = brackets.Select(bracket => Math.Round(bracket.High - bracket.Low, 9));
+        Assert.Equal([double.PositiveInfinity, 1, 0.2, 0.04], widths);
         Assert.All(brackets, bracket => Assert.InRange(2.3, bracket.Low, bracket.High));
         Assert.All(reports, r => Assert.InRange(reports[^1].CasesDone, r.CasesDone, r.CasesDone + r.MaxCasesLeft));
         Assert.Equal(0, reports[^1].MaxCasesLeft);
@@ -59,6 +60,25 @@ public class ReverseStressSearchTests
 
         Assert.Equal(3 / a, alone[0]!.Evaluation.Distance, 0.05 * 3 / a);
         Assert.Equal(3 / Math.Sqrt(a * a + b * b + c * c), together!.Evaluation.Distance, 0.03 * 3);
+    }
+
+    [Theory]
+    [InlineData(0.6, 1)]
+    [InlineData(2.5, 4)]
+    [InlineData(7, 16)]
+    public async Task A_scan_ends_soon_after_its_first_failure(double breakingPoint, double furthest)
+    {
+        var tried = new List<double>();
+        var search = Search([16], s =>
+        {
+            tried.Add(s[0]);
+            return breakingPoint - s[0];
+        });
+
+        var point = Assert.Single(await search.SearchSingleAsync())!;
+
+        Assert.Equal(breakingPoint, point.Evaluation.Distance, 0.02 * breakingPoint);
+        Assert.Equal(furthest, tried.Max());
     }
 
     /// <summary>The first failing case is reported, although a more severe case passes again.</summary>
