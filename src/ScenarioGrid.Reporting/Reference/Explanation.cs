@@ -11,7 +11,7 @@ namespace ScenarioGrid.Reporting.Reference;
 /// <param name="Tables">Tables of its members, such as parameters, slots and ports.</param>
 public sealed record Explanation(
     string Subject, string Category, string Summary, IReadOnlyList<DocParagraph> Remarks, IReadOnlyList<Fact> Facts,
-    IReadOnlyList<FactTable> Tables)
+    IEnumerable<FactTable> Tables)
 {
     /// <summary>An example in YAML, or null. That of a kind belongs under the key <c>scenario</c>.</summary>
     public string? Example { get; init; }

@@ -27,8 +27,7 @@ internal static class KindPages
     /// <summary>Creates the page of a component, attack or shock.</summary>
     public static Explanation CreateKindPage(ComponentKind kind, ComponentCatalog catalog)
     {
-        var protocols = TopicPages.CreateTable(catalog.Protocols.Where(match => match.Kind == kind));
-        FactTable[] tables = [.. GetTables(kind, catalog), .. GetMultiAssetTables(kind, catalog), protocols];
+        var tables = ListTablesLazily(kind, catalog);
         Fact[] facts = [.. GetFacts(kind), .. RiskFacts.List(kind)];
         return new(kind.Name, GetCategory(kind), XmlDocs.Summary(kind.Type), GetRemarks(kind), facts, tables)
         {
@@ -127,6 +126,17 @@ internal static class KindPages
         }
 
         return facts;
+    }
+
+    /// <summary>Lists the tables when they are read. Those of the slots need all kinds, and an overview none.</summary>
+    private static IEnumerable<FactTable> ListTablesLazily(ComponentKind kind, ComponentCatalog catalog)
+    {
+        foreach (var table in GetTables(kind, catalog).Concat(GetMultiAssetTables(kind, catalog)))
+        {
+            yield return table;
+        }
+
+        yield return TopicPages.CreateTable(catalog.Protocols.Where(match => match.Kind == kind));
     }
 
     private static IReadOnlyList<FactTable> GetTables(ComponentKind kind, ComponentCatalog catalog) =>
