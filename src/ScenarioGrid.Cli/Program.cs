@@ -9,7 +9,9 @@ if (GarnetProgram.Matches(args))
 }
 
 WideVectors.RestartIfUnused();
+var profile = StartupProfile.Start(args);
 using var encoding = new ConsoleEncoding();
 var exitCode = await ConsoleApp.RunAsync(args);
+profile?.Finish(exitCode);
 Interruption.ExitIfWorkWasAbandoned(exitCode);
 return exitCode;

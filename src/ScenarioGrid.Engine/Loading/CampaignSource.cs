@@ -40,11 +40,14 @@ public sealed class CampaignSource
     /// <param name="catalog">The component kinds.</param>
     /// <param name="problems">The collector of errors.</param>
     /// <param name="dataFolder">Another folder whose files the campaign may read, or null.</param>
+    /// <param name="cacheFolder">A private folder that keeps the imports of large files, or null.</param>
     public static CampaignSource? Open(
-        string file, byte[] bytes, ComponentCatalog catalog, DiagnosticBag problems, string? dataFolder = null)
+        string file, byte[] bytes, ComponentCatalog catalog, DiagnosticBag problems, string? dataFolder = null,
+        string? cacheFolder = null)
     {
         var folders = new InputFolders(Path.GetDirectoryName(Path.GetFullPath(file))!, dataFolder);
-        return Open(file, bytes, new InputFiles(folders, catalog), problems);
+        var cache = cacheFolder is null ? null : new ImportCache(cacheFolder);
+        return Open(file, bytes, new InputFiles(folders, catalog, cache), problems);
     }
 
     /// <summary>Parses the text of a campaign. Returns null after reporting at least one problem.</summary>

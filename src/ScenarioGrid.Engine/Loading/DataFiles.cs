@@ -9,9 +9,10 @@ namespace ScenarioGrid.Engine.Loading;
 /// <summary>The import of the files that instances name in their <see cref="ComponentKind.DataInputs"/>.</summary>
 /// <param name="folders">The folders that the campaign may read.</param>
 /// <param name="catalog">The component kinds.</param>
-internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
+/// <param name="cache">The imports of earlier commands, or null.</param>
+internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog, ImportCache? cache = null)
 {
-    private readonly Dictionary<(Type Type, string Value), CachedImport> _imported = [];
+    private readonly Dictionary<string, DataImport> _imported = [];
 
     /// <summary>Reads and encodes the files. A value that was imported before is not read again.</summary>
     /// <param name="root">The campaign's tree.</param>
@@ -46,7 +47,7 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
         }
     }
 
-    private CachedImport? ImportValue(DataInputInfo input, SpecNode value, DiagnosticBag problems)
+    private DataImport? ImportValue(DataInputInfo input, SpecNode value, DiagnosticBag problems)
     {
         var isReference = value is SpecScalar scalar && Table.ParseReference(scalar.Text) is not null;
         if (isReference || DataFormatCatalog.Find(input) is not { } format)
@@ -54,42 +55,58 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog)
             return null;
         }
 
-        var key = (format.DataType, $"{value.File}\n{CampaignOverrides.FormatValue(value)}");
-        if (_imported.TryGetValue(key, out var cached))
+        var key = $"{format.DataType}\n{folders.CampaignFolder}\n{value.File}\n{CampaignOverrides.FormatValue(value)}";
+        if ((_imported.GetValueOrDefault(key) ?? cache?.Find(key, folders)) is { } known)
         {
-            cached.RepeatWarnings(value, problems);
-            return cached;
+            RepeatWarnings(known, value, problems);
+            return _imported[key] = known;
         }
 
+        return ReadFiles(key, format, value, problems) is { } import ? _imported[key] = import : null;
+    }
+
+    private DataImport? ReadFiles(string key, IDataFormat format, SpecNode value, DiagnosticBag problems)
+    {
         var files = new List<string>();
-        var recording = folders with { Resolved = folders.Resolved + ((name, _) => files.Add(name)) };
+        var hashes = new List<string?>();
+        void Record(string name, string path)
+        {
+            files.Add(name);
+            hashes.Add(cache is null ? null : ImportCache.Hash(path));
+        }
+
         var earlierWarnings = problems.Warnings;
         var earlierErrors = problems.Count;
+        var recording = folders with { Resolved = folders.Resolved + Record };
         if (format.Import(value, recording, problems) is not { } data || problems.Count > earlierErrors)
         {
             return null;
         }
 
-        _imported[key] = new CachedImport(data, files, value.File, [.. problems.Warnings.Except(earlierWarnings)]);
-        return _imported[key];
+        // A stored import must repeat its warnings exactly. Those in the campaign move with its lines, and an earlier
+        // one about a data file may hide an equal one of this import.
+        var import = new DataImport(data, files, [.. problems.Warnings.Except(earlierWarnings)]);
+        bool IsInCampaign(Diagnostic warning) => warning.File == value.File;
+        if (earlierWarnings.All(IsInCampaign) && !import.Warnings.Any(IsInCampaign))
+        {
+            cache?.Add(key, import, hashes, folders);
+        }
+
+        return import;
     }
 
-    private sealed record CachedImport(
-        ImportedData Data, IReadOnlyList<string> Files, string CampaignFile, IReadOnlyList<Diagnostic> Warnings)
+    /// <summary>Reports the warnings of an import again. The value may have moved to another line.</summary>
+    private static void RepeatWarnings(DataImport import, SpecNode value, DiagnosticBag problems)
     {
-        /// <summary>Reports the warnings of the import again. The value may have moved to another line.</summary>
-        public void RepeatWarnings(SpecNode value, DiagnosticBag problems)
+        foreach (var warning in import.Warnings.Except(problems.Warnings))
         {
-            foreach (var warning in Warnings.Except(problems.Warnings))
+            if (warning.File == value.File)
             {
-                if (warning.File == CampaignFile)
-                {
-                    problems.Warn(value, warning.Code, warning.Message);
-                }
-                else
-                {
-                    problems.Warn(warning.File, warning.Line, warning.Column, warning.Code, warning.Message);
-                }
+                problems.Warn(value, warning.Code, warning.Message);
+            }
+            else
+            {
+                problems.Warn(warning.File, warning.Line, warning.Column, warning.Code, warning.Message);
             }
         }
     }

@@ -13,12 +13,12 @@ public sealed class InputFiles
     private readonly SeriesFiles _seriesFiles;
     private readonly DataFiles _dataFiles;
 
-    internal InputFiles(InputFolders folders, ComponentCatalog catalog)
+    internal InputFiles(InputFolders folders, ComponentCatalog catalog, ImportCache? cache = null)
     {
         Folders = folders with { Resolved = (name, path) => _versions.TryAdd(name, FileVersion.Read(path)) };
         Catalog = catalog;
         _seriesFiles = new SeriesFiles(Folders, catalog);
-        _dataFiles = new DataFiles(Folders, catalog);
+        _dataFiles = new DataFiles(Folders, catalog, cache);
     }
 
     /// <summary>True if a file that was read has since been changed, replaced or removed.</summary>

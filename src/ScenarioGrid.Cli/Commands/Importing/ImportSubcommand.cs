@@ -94,15 +94,6 @@ internal sealed class ImportSubcommand
             ? ImportFiles.ReadFactors(parsed.GetValue<string>(FolderOption)!)
             : new Dictionary<string, string>();
 
-    private static string GetDefaultCache()
-    {
-        var root = OperatingSystem.IsWindows()
-            ? Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData)
-            : Environment.GetEnvironmentVariable("XDG_CACHE_HOME");
-        var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
-        return Path.Combine(string.IsNullOrEmpty(root) ? Path.Combine(home, ".cache") : root, "scenariogrid", "import");
-    }
-
     private static void Print(ImportResult result, Terminal terminal)
     {
         terminal.WriteParagraph(result.Summary);
@@ -191,7 +182,7 @@ internal sealed class ImportSubcommand
         {
             Block = isNumber ? block : null,
             ChainId = parsed.GetValue(_chainId),
-            CacheFolder = parsed.GetValue(_noCache) ? null : cache ?? GetDefaultCache(),
+            CacheFolder = parsed.GetValue(_noCache) ? null : cache ?? UserCache.GetPath("import"),
             OnMessage = Terminal.WriteError,
             OnProgress = (step, fraction) => ShowProgress(terminal, step, fraction),
         };

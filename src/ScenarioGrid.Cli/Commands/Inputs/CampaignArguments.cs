@@ -220,7 +220,7 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
     private static CampaignSource Open(string path, ComponentCatalog catalog, string? dataFolder)
     {
         var problems = new DiagnosticBag();
-        return CampaignSource.Open(path, ReadBounded(path), catalog, problems, dataFolder)
+        return CampaignSource.Open(path, ReadBounded(path), catalog, problems, dataFolder, UserCache.Open("tables"))
             ?? throw new CommandException(problems);
     }
 

@@ -1,0 +1,38 @@
+using ScenarioGrid.Client.Security;
+
+namespace ScenarioGrid.Cli;
+
+/// <summary>The user's folder for files that only save time, and that may be deleted at any moment.</summary>
+internal static class UserCache
+{
+    /// <summary>Returns the path of the folder for one purpose.</summary>
+    public static string GetPath(string purpose)
+    {
+        var root = OperatingSystem.IsWindows()
+            ? Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData)
+            : Environment.GetEnvironmentVariable("XDG_CACHE_HOME");
+        var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
+        return Path.Combine(string.IsNullOrEmpty(root) ? Path.Combine(home, ".cache") : root, "scenariogrid", purpose);
+    }
+
+    /// <summary>Returns that folder, closed to other users, or null if this user cannot have one.</summary>
+    public static string? Open(string purpose)
+    {
+        // Without a home folder the path is relative, and would be among the user's work.
+        var path = GetPath(purpose);
+        if (!Path.IsPathFullyQualified(path))
+        {
+            return null;
+        }
+
+        try
+        {
+            SecretFile.CreatePrivateFolder(path);
+            return path;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+}
