@@ -34,7 +34,7 @@ fi
 local_hash=$(read_hash "$alone")
 test "$(read_hash runs/balance-01)" = "$local_hash"
 test "$(read_hash runs/balance-02)" != "$local_hash"
-for instance in bridge pool-a lender; do
+for instance in bridge router pool-a pool-b pool-c lender; do
   grep -q "The instance $instance is" runs/balance-01/campaign.yaml
 done
 echo "the grains give the hash of the local run: $local_hash"

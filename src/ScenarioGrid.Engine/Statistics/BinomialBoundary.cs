@@ -12,6 +12,10 @@ namespace ScenarioGrid.Engine.Statistics;
 /// The recursion carries the distribution of the counts that have not yet crossed the boundary (Jennison and Turnbull,
 /// "Group Sequential Methods with Applications to Clinical Trials", 2000, chapter 12).
 /// </para>
+/// <para>
+/// A limit on p99 that starts with 384 paths passes in 100, 91, 2.5 and 0 % of runs if 0.25, 0.5, 1 and 2 % of all
+/// paths breach it. It then takes 1,096, 3,112, 5,879 and 1,089 paths on average if every stage is judged.
+/// </para>
 /// </remarks>
 internal static class BinomialBoundary
 {

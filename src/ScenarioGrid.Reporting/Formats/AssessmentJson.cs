@@ -9,7 +9,7 @@ using static ScenarioGrid.Reporting.Summary.JsonValues;
 namespace ScenarioGrid.Reporting.Formats;
 
 /// <summary>
-/// Writes a <see cref="RunAssessment"/> as JSON. <c>docs/reference/verdicts.md</c> describes the fields.
+/// Writes a <see cref="RunAssessment"/> as JSON. <c>docs/reference/report-json.md</c> describes the fields.
 /// </summary>
 public static class AssessmentJson
 {

@@ -323,6 +323,7 @@ public sealed class StarterCampaign
         return string.Join('\n', lines).ReplaceLineEndings("\n");
     }
 
+    /// <remarks>With fewer than 256 paths, the tail of the objective, ES 95, would have about ten or fewer.</remarks>
     private string FormatHeader()
     {
         var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
