@@ -13,6 +13,7 @@ public sealed class ImportCacheTests : IDisposable
     private static readonly byte[] Campaign = """
         version: 1
         campaign: cached
+        paths: 64
         scenario:
           horizon: 1h
           instances:
