@@ -24,6 +24,9 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
     internal const string ExamplePrefix = "example/";
     internal const string InputPrefix = "set.";
 
+    /// <summary>The protocol of a link that names none. It must be one that the form can post back.</summary>
+    internal const LendingProtocol DefaultProtocol = LendingProtocol.AaveV3;
+
     private const int HashBytes = 8;
     private const int MaxChanges = 32;
     private const int MaxFieldLength = 300;
@@ -89,7 +92,7 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
         }
 
         string Get(string name) => ReadAll(name).FirstOrDefault("");
-        var protocol = Array.Find(Enum.GetValues<LendingProtocol>(), known => known.ToString() == Get("protocol"));
+        var protocols = Enum.GetValues<LendingProtocol>().Where(known => known != LendingProtocol.Unknown);
         var text = ((string?)fields.GetValueOrDefault("text"))?.ReplaceLineEndings("\n");
         var inputs = fields.Keys.Where(name => name.StartsWith(InputPrefix, StringComparison.Ordinal));
 
@@ -102,7 +105,7 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
             AwaitsText = text is null && Get("edited").Length > 0,
             Fingerprint = Get("fingerprint"),
             Inputs = inputs.ToDictionary(name => name[InputPrefix.Length..], name => ToFileSyntax(Get(name))),
-            Protocol = protocol,
+            Protocol = protocols.FirstOrDefault(known => known.ToString() == Get("protocol"), DefaultProtocol),
             Changes = ReadAll("change"),
             More = Get("more"),
         };

@@ -55,7 +55,8 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     public IEnumerable<(string Name, string Value)> KeptChanges =>
     [
         ("lender", Choice.Lender), ("subject", Choice.Subject), ("term", Choice.Term), ("value", Choice.Value),
-        ("more", Choice.More), ("protocol", Choice.Protocol == default ? "" : Choice.Protocol.ToString()),
+        ("more", Choice.More),
+        ("protocol", Choice.Protocol == WhatIfChoice.DefaultProtocol ? "" : $"{Choice.Protocol}"),
         .. Choice.Changes.Select(change => ("change", change)),
     ];
 

@@ -9,6 +9,18 @@ public sealed partial class WhatIfTests
 {
     [SkippableFact]
     [Trait("Length", "Long")]
+    public async Task The_first_visit_estimates_the_sample_book()
+    {
+        await using var site = await PageSite.StartAsync();
+
+        var page = await site.OpenAsync("what-if?source=data/sample-assets.csv");
+
+        await Expect(page.Locator("#estimates:not([aria-busy])")).ToContainTextAsync("Bad debt");
+        await Expect(page.Locator("#error")).ToBeEmptyAsync();
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
     public async Task A_change_to_a_book_shows_its_exact_figures()
     {
         ReserveBook.Write(_folder);
