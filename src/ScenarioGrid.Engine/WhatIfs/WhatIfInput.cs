@@ -32,6 +32,10 @@ public sealed record WhatIfInput(InputGroup Group, string Name, string Label, st
     /// <summary>The possible values. It is empty for a quantity.</summary>
     public IReadOnlyList<string> Choices { get; init; } = [];
 
+    /// <summary>For each choice that the campaign rules out, a stated parameter that it would leave without effect.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> Conflicts { get; init; } = new Dictionary<string, string>();
+
     /// <summary>The names of the cases in which its shock or attack occurs. It is empty if that is all.</summary>
     public string Cases { get; init; } = "";
 

@@ -232,8 +232,35 @@ public sealed class WhatIfInputs
             };
             var isUncertain = _complete.StressCases.Axes.Any(axis => axis.Sets(input.Name));
             var isDecision = group == InputGroup.Terms && !isUncertain && CanPropose;
-            yield return isDecision ? input with { IsProposed = true, GetOverrides = _ => [] } : input;
+            yield return isDecision
+                ? input with { IsProposed = true, GetOverrides = _ => [] }
+                : input with { Conflicts = FindConflicts(instance, index) };
         }
+    }
+
+    /// <summary>Returns the choices of a parameter that switch off another which the campaign sets or varies.</summary>
+    private Dictionary<string, string> FindConflicts(InstanceSpec instance, int index)
+    {
+        IEnumerable<string> ListInactive(double choice)
+        {
+            double[] values = [.. instance.Values];
+            values[index] = choice;
+            return instance.Kind.GetInactive(values).Select(entry => entry.Parameter);
+        }
+
+        bool IsStated(string name) => instance.WrittenParameters.Contains(name) || IsVaried($"{instance.Name}.{name}");
+
+        var conflicts = new Dictionary<string, string>();
+        foreach (var (number, choice) in GetChoices(instance.Kind.Parameters[index]).Index())
+        {
+            var switchedOff = ListInactive(number).Except(ListInactive(instance.Values[index]));
+            if (switchedOff.FirstOrDefault(IsStated) is { } stated)
+            {
+                conflicts.Add(choice, stated);
+            }
+        }
+
+        return conflicts;
     }
 
     private WhatIfInput FromParameter(string owner, string path, ParameterInfo parameter, double value)

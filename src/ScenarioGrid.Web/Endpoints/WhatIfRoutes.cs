@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Summary;
@@ -116,9 +117,8 @@ internal static class WhatIfRoutes
                 + "size, so estimates would miss its losses; lengthen the horizon, or run all checks");
         }
 
-        var estimates = ListEstimates(campaign, rows);
-        await WhatIfStream.WriteEventAsync(
-            http, "estimates", ComponentRenderer.Render<EstimateTable, IReadOnlyList<MetricRow>>(estimates));
+        var estimates = ComponentRenderer.Render<EstimateTable, EstimateView>(ListEstimates(campaign, rows));
+        await WhatIfStream.WriteEventAsync(http, "estimates", estimates);
 
         var simulator = cache.Source.CreateSimulator(http.Caller());
         if (await StressMapper.ComputeAsync(campaign, settings, simulator, stop) is ({ } map, var mapped))
@@ -130,7 +130,7 @@ internal static class WhatIfRoutes
 
     /// <summary>Returns the limits and other objectives in the file's order, so that no row moves with a slider.
     /// </summary>
-    private static List<MetricRow> ListEstimates(Campaign campaign, List<WhatIfRow> rows)
+    private static EstimateView ListEstimates(Campaign campaign, List<WhatIfRow> rows)
     {
         MetricRow Read(Metric metric)
         {
@@ -141,6 +141,9 @@ internal static class WhatIfRoutes
         var limits = Metric.FromLimits(campaign);
         var objectives = campaign.Objectives.Select(goal => Metric.Create(campaign, goal.Measure, goal.Statistic))
             .ExceptBy(limits.Select(limit => limit.Name), objective => objective.Name);
-        return [.. limits.Concat(objectives).Select(Read)];
+        List<MetricRow> estimates = [.. limits.Concat(objectives).Select(Read)];
+        bool BreachesFailureLoss(LimitSpec limit, MetricRow row) =>
+            campaign.Measures[limit.Measure].Figure?.FailedAsset is not null && row.Readings[0].Mark == Verdict.Fail;
+        return new EstimateView(estimates, campaign.Limits.Zip(estimates, BreachesFailureLoss).Contains(true));
     }
 }

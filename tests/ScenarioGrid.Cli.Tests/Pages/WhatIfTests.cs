@@ -145,6 +145,41 @@ public sealed partial class WhatIfTests : IDisposable
         Assert.Empty(Directory.GetDirectories(site.Root));
     }
 
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("", true)]
+    [InlineData("WETH.supplyCap=1000", false)]
+    public async Task A_loss_that_no_cap_bounds_is_explained_until_a_cap_is_set(string change, bool isExplained)
+    {
+        await File.AppendAllTextAsync(BookCampaign.Write(_folder), "\nlimits: [aave.failureLoss.WETH < 400M USD]");
+        await File.AppendAllTextAsync(_folder["positions.csv"], "whale,USDC,700000000,0\n");
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        using var form = new FormUrlEncodedContent([new("source", "campaign.yaml"), new("more", change)]);
+
+        using var response = await site.Client.PostAsync("/what-if/live", form);
+
+        var events = await response.Content.ReadAsStringAsync();
+        Assert.Contains("event: estimates", events, StringComparison.Ordinal);
+        Assert.Equal(isExplained, events.Contains("failure-loss", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_choice_is_disabled_exactly_if_it_would_leave_a_stated_parameter_without_effect()
+    {
+        var inputs = new WhatIfInputs(Bind(Encoding.UTF8.GetString(ExampleCampaigns.Read("options"))));
+        var model = inputs.All.Single(input => input.Name == "exchange.marginModel");
+        await using var site = await PageSite.StartAsync();
+
+        var page = await site.Client.GetStringAsync("/what-if?source=example/options");
+
+        Assert.Contains("<option disabled>isolated", page, StringComparison.Ordinal);
+        Assert.All(model.Choices, choice =>
+        {
+            var error = Record.Exception(() => inputs.Apply(new Dictionary<string, string> { [model.Name] = choice }));
+            Assert.Equal(error is not null, model.Conflicts.ContainsKey(choice));
+        });
+    }
+
     [Fact]
     [Trait("Length", "Long")]
     public async Task A_run_starts_from_the_files_of_a_book_and_again_from_its_run()
