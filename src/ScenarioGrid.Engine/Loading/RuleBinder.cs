@@ -28,6 +28,10 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     private const double AmountTolerance = 1e-3;
     private const double ShareTolerance = 1e-9;
 
+    /// <summary>The most parameters without a unit that an error is blamed on. Each costs several compilations.
+    /// </summary>
+    private const int MaxSuspects = 4;
+
     private const string Signal = "signal";
     private const string Measures = "measures";
 
@@ -43,6 +47,9 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         ["final"] = Aggregation.Final, ["min"] = Aggregation.Min, ["max"] = Aggregation.Max,
         ["mean"] = Aggregation.Mean,
     };
+
+    /// <summary>The units that a parameter may have been meant to have.</summary>
+    private static readonly UnitInfo[] OmittedUnits = [Usd.Info, Second.Info, UsdPerSecond.Info, PerYear.Info];
 
     private readonly Dictionary<string, RuleTerm> _terms = new(StringComparer.Ordinal);
     private readonly OrderedDictionary<string, Definition> _definitions = new(StringComparer.OrdinalIgnoreCase);
@@ -69,6 +76,9 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
     public static IReadOnlyList<string> Sections { get; } =
         ["kind", "exposure", "start", "step", Measures, "losses", "drives"];
 
+    /// <summary>The unit that a trial compilation gives to a parameter, or null.</summary>
+    private AssumedUnit? Assumed { get; init; }
+
     private RuleCompiler Compiler => field ??= new(Resolve);
 
     /// <summary>Compiles a rule. Returns null after reporting an error.</summary>
@@ -84,8 +94,7 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         {
             if (keys.Problems.Count == errorsBefore && e.Message.Length > 0)
             {
-                var (file, line, column) = _locate(e.Offset);
-                keys.Problems.Add(file, line, column, Code, e.Message);
+                Report(map, e);
             }
 
             return null;
@@ -98,6 +107,34 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
 
     [GeneratedRegex(@"\A[A-Za-z][A-Za-z0-9_]{0,63}\z")]
     private static partial Regex NameFormat();
+
+    /// <summary>Reports an error in a formula, or at the one parameter whose unit would correct the rule.</summary>
+    private void Report(SpecMap map, FormulaException error)
+    {
+        var (file, line, column) = _locate(error.Offset);
+        if (FindOmittedUnits(map) is not [var (name, unit)])
+        {
+            keys.Problems.Add(file, line, column, Code, error.Message);
+            return;
+        }
+
+        keys.Problems.Add(_definitions[name].Entry.Value, Code, FormattableString.Invariant(
+            $"{name} has no unit, but is used as {FormulaUnit.Find(unit)}; add its unit, or correct line {line}, ")
+            + $"where {error.Message}");
+    }
+
+    /// <summary>Returns each unit of a plain parameter behind the current formula that makes the rule valid.</summary>
+    private List<AssumedUnit> FindOmittedUnits(SpecMap map)
+    {
+        bool IsPlainParameter(string name) => _definitions.GetValueOrDefault(name) is { Role: Role.Parameter }
+            && _terms.GetValueOrDefault(name)?.Written == Number.Info;
+        bool IsValid(AssumedUnit trial) =>
+            new RuleBinder(new KeyReader(new DiagnosticBag()), ports, room) { Assumed = trial }.Read(map) is not null;
+
+        var suspects = Trace(_mentioned).Where(IsPlainParameter).ToList();
+        var trials = suspects.SelectMany(_ => OmittedUnits, (name, unit) => new AssumedUnit(name, unit));
+        return Assumed is null && suspects.Count <= MaxSuspects ? [.. trials.Where(IsValid)] : [];
+    }
 
     private RuleProgram Compile(SpecMap map)
     {
@@ -181,7 +218,8 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         }
 
         _locate = offset => new(scalar.File, scalar.Line, scalar.ColumnOf(offset));
-        return (entry.Key, FormulaUnit.Read(scalar.Text, offset: 0).Unit);
+        var written = FormulaUnit.Read(scalar.Text, offset: 0).Unit;
+        return (entry.Key, Assumed?.Parameter == entry.Key ? Assumed.Unit : written);
     }
 
     /// <summary>Assigns the first registers in the order that <see cref="RuleProgram"/> states.</summary>
@@ -393,6 +431,8 @@ internal sealed partial class RuleBinder(KeyReader keys, RulePorts ports, int ro
         Value,
         Loss,
     }
+
+    private sealed record AssumedUnit(string Parameter, UnitInfo Unit);
 
     private sealed record Place(string File, int Line, int Column);
 

@@ -65,6 +65,20 @@ public sealed class RuleFormulaTests
     }
 
     [Theory]
+    [InlineData("size: 5, time: 1h", "5", "USD")]
+    [InlineData("size: 5 USD, time: 24", "24", "a duration")]
+    public void A_parameter_that_lacks_its_unit_is_reported_at_its_value(string parameters, string value, string unit)
+    {
+        var text = Create($"every: 1h, {parameters}, exposure: size, start: {{sum: 0 USD}}, "
+            + "step: {part: size * dt / time, sum: sum + part}, losses: {lost: sum}");
+
+        var error = GetError(text);
+
+        Assert.Equal(text.Split('\n')[10].IndexOf($": {value},", StringComparison.Ordinal) + 3, error.Column);
+        Assert.Contains($"used as {unit};", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("step: {x: 1}, measures: {x: max}", "", "length of its step")]
     [InlineData("every: 1h, step: {x: 1}", "", "no effect")]
     [InlineData($"{Counter}, fee: 1 %", "", "depends on fee")]
