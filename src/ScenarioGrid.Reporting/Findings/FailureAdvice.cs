@@ -58,7 +58,8 @@ internal sealed class FailureAdvice(ReportData data, RunSummary summary, Configu
             : $"{_limit.Label} breaches";
         var place = SettingLabels.ToLowerCase(ReadingText.NameCase(_reading));
         var detail = $"It is {ReadingText.FormatValue(_limit, _reading)} ({place}), against {_limit.FormatLimit()}.";
-        var advice = SuggestTested() ?? SuggestRange() ?? $"{DescribeTested()} {SuggestInputs()}".Trim();
+        var remedy = SuggestCap() ?? SuggestInputs();
+        var advice = SuggestTested() ?? SuggestRange() ?? $"{DescribeTested()} {remedy}".Trim();
         var finding = LabelledFinding.Caveat(
             FindingCode.LimitBlocks, FindingTopic.Open, $"{text} its limit", detail, advice);
         return finding.About(_limit.Expression, failing.Cell).With("value", _reading.Value).With("excess", excess)
@@ -97,6 +98,21 @@ internal sealed class FailureAdvice(ReportData data, RunSummary summary, Configu
             : $"It holds with {Name(meeting)}.";
     }
 
+    /// <summary>Names the cap that bounds the loss after a collateral fails. It is null for other figures.</summary>
+    private string? SuggestCap()
+    {
+        var measure = data.Campaign.Measures[_limit.Measure];
+        if (measure.Figure?.FailedAsset is not { } asset)
+        {
+            return null;
+        }
+
+        var cap = $"{data.Campaign.Instances[measure.Instance].Name}.assets.{asset}.supplyCap";
+        return IsExplored(cap)
+            ? $"Reduce the loans against {asset}, or raise the limit to accept this loss."
+            : $"Set or lower {cap} to bound new loans against it, or raise the limit to accept this loss.";
+    }
+
     /// <summary>Names the deciding stress case, and the parameters behind the limit that the sweep does not vary.
     /// </summary>
     private string SuggestInputs()
@@ -109,12 +125,16 @@ internal sealed class FailureAdvice(ReportData data, RunSummary summary, Configu
         var measures = campaign.GetTerms(campaign.Limits[index]).DefaultIfEmpty(_limit.Measure);
         var owners = measures.Select(term => campaign.Instances.ElementAtOrDefault(campaign.Measures[term].Instance));
         var names = owners.OfType<InstanceSpec>().SelectMany(ListParameters).Distinct()
-            .Where(name => !data.Axes.Any(axis => axis.Sets(name))).Take(MaxParameters).ToList();
+            .Where(name => !IsExplored(name)).Take(MaxParameters).ToList();
         return cause + (names.Count == 0 ? "Vary other parameters." : $"Try varying {Prose.List(names)}.");
     }
 
+    /// <summary>Returns true if the run has tested several values of a parameter.</summary>
+    private bool IsExplored(string name) => data.Axes.Index().Any(axis => axis.Item.Sets(name)
+        && (axis.Item.Levels > 1 || Others.Any(other => other.Settings[axis.Index] != failing.Settings[axis.Index])));
+
     /// <summary>Returns the main quantities that have an effect, and that the file sets or that govern risk.</summary>
-    private static IEnumerable<string> ListParameters(InstanceSpec instance)
+    private IEnumerable<string> ListParameters(InstanceSpec instance)
     {
         var kind = instance.Kind;
         var unused = kind.GetInactive(instance.Values).Concat(kind.GetOverridden(instance.Values));
@@ -122,9 +142,11 @@ internal sealed class FailureAdvice(ReportData data, RunSummary summary, Configu
             .Except(unused.Select(entry => entry.Parameter));
         var quantities = kind.Parameters.IntersectBy(main, parameter => parameter.Name)
             .Where(parameter => parameter is { ExclusionReason: null, Choices: null, IsSwitch: false });
-        var written = instance.WrittenParameters;
-        return quantities.Where(parameter => parameter.RiskTerm is not null || written.Contains(parameter.Name))
-            .OrderBy(parameter => (!written.Contains(parameter.Name), parameter.RiskTerm is null))
+        bool IsStated(string name) =>
+            instance.WrittenParameters.Contains(name) || data.Axes.Any(axis => axis.Sets($"{instance.Name}.{name}"));
+
+        return quantities.Where(parameter => parameter.RiskTerm is not null || IsStated(parameter.Name))
+            .OrderBy(parameter => (!IsStated(parameter.Name), parameter.RiskTerm is null))
             .Select(parameter => $"{instance.Name}.{parameter.Name}");
     }
 

@@ -18,6 +18,7 @@ public sealed class FailureAdviceTests : IDisposable
     [InlineData("below $18M", "sweep={bridge.bucketCapacity: [18M USD, 22M USD]}")]
     [InlineData("bridge.detectionTime", "bridge.detectionTime=2h")]
     [InlineData("bridge.bucketCapacity", "sweep={}", "labels={}", "bridge.bucketCapacity=18M USD")]
+    [InlineData("bridge.bucketCapacity", "sweep={bridge.bucketCapacity: [18M USD]}")]
     [InlineData("outflow limit $12M", "current={bridge.bucketCapacity: 6M USD}",
         "presets={proposal: {bridge.bucketCapacity: 18M USD}}")]
     public async Task The_advice_follows_from_the_results(string expected, params string[] overrides)
@@ -33,6 +34,20 @@ public sealed class FailureAdviceTests : IDisposable
         Assert.DoesNotContain(run.OutLines, line => line.StartsWith("Open", StringComparison.Ordinal));
         Assert.Contains("**Next:**", await File.ReadAllTextAsync(_folder["run/summary.md"]), StringComparison.Ordinal);
         Assert.Contains("<dt>Next", await File.ReadAllTextAsync(_folder["run/report.html"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_loss_after_a_collateral_fails_is_traced_to_its_supply_cap()
+    {
+        string[] run =
+        [
+            "run", BookCampaign.Write(_folder), "--runs", _folder.Path, "--id", "run",
+            "--set", "limits=[aave.failureLoss.WETH < 250M USD]",
+        ];
+        (await ConsoleRun.RunAsync(run)).Expect(ExitCode.LimitViolated);
+
+        var advice = Assert.Single(await FindAsync()).GetProperty("advice").GetString();
+        Assert.Contains("aave.assets.WETH.supplyCap", advice, StringComparison.Ordinal);
     }
 
     [Fact]
