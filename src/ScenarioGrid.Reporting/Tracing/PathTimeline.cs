@@ -206,7 +206,8 @@ public sealed class PathTimeline
     /// </summary>
     private IEnumerable<PathEvent> FindGrowth(RecordedPort source)
     {
-        var (amount, from, until) = source.Track.FindGrowth();
+        var (amount, _, _) = source.Track.FindGrowth();
+        var (_, from, until) = GetDatingTrack(source).FindGrowth();
         var isListed = source.Port.IsLossOrForcedTransfer
             ? amount >= MinLoss
             : amount != 0 && from > 0 && until - from < _campaign.Grid.Horizon / 4;
@@ -218,6 +219,12 @@ public sealed class PathTimeline
             yield return new PathEvent(from, [Name(source)], text, Rank.Loss, Math.Abs(amount));
         }
     }
+
+    /// <summary>Returns the track that shows when an amount was incurred.</summary>
+    /// <remarks>Bad debt is booked later, at a liquidation or at the end. Its peak rises with the shortfall.</remarks>
+    private PathTrack GetDatingTrack(RecordedPort source) => source.Port.Name == WellKnownNames.Ports.BadDebt
+        ? PeakBadDebts.FirstOrDefault(peak => peak.Instance == source.Instance)?.Track ?? source.Track
+        : source.Track;
 
     /// <summary>Finds the intervals during which a measure was beyond its limit.</summary>
     private IEnumerable<PathEvent> FindViolations(RecordedPort source)

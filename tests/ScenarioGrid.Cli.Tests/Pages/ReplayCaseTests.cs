@@ -1,6 +1,14 @@
 using System.Net;
+using System.Text;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Analysis.Tracing;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Models;
+using ScenarioGrid.Reporting.Tracing;
+using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -33,5 +41,19 @@ public sealed class ReplayCaseTests
         Assert.DoesNotContain("value stolen", pages[2], StringComparison.Ordinal);
         Assert.DoesNotContain("more harmful tactic", pages[2], StringComparison.Ordinal);
         Assert.Contains("data-chart=\"measure-bridge-delay", pages[2], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_timeline_dates_bad_debt_as_its_chart_does()
+    {
+        var text = Encoding.UTF8.GetString(ExampleCampaigns.Read("balance"));
+        var plan = new ScenarioPlan(CampaignLoader.Parse(text, BuiltInComponents.Catalog));
+
+        var series = new PathSeries(PathRecording.Record(plan, cell: 9, path: 3), new PathChoice(3));
+
+        var badDebt = series.Losses.Single(loss => loss.Port.Name == WellKnownNames.Ports.BadDebt);
+        var entry = series.Timeline.Single(entry => entry.Text.Contains("bad debt $", StringComparison.Ordinal));
+        var earlier = badDebt.Values.Where((_, sample) => series.Seconds[sample] <= entry.Seconds);
+        Assert.InRange(earlier.Max() / badDebt.Last, 0, 0.1);
     }
 }
