@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Client.Monitoring;
@@ -70,10 +69,11 @@ public sealed record LimitReading(
     [Id(14)]
     public string? MeanText { get; init; }
 
+    /// <summary>The named case to which the limit applies, such as "theft", or null if it has no single one.</summary>
+    [Id(15)]
+    public string? NamedCase { get; init; }
+
     /// <summary>Names the case that the values describe, including the named case of the limit.</summary>
-    public string DescribeCase()
-    {
-        var named = Measure.Split(NamedCase.Separator) is [_, var rest] ? rest.Split('.')[0] : null;
-        return string.Join(", ", new[] { named, Case }.OfType<string>().DefaultIfEmpty("base case"));
-    }
+    public string DescribeCase() =>
+        string.Join(", ", new[] { NamedCase, Case }.OfType<string>().DefaultIfEmpty("base case"));
 }

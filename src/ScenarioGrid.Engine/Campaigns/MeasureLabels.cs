@@ -72,7 +72,7 @@ public static class MeasureLabels
     }
 
     /// <summary>Returns the name of a measure's case, or null for a cost and for a measure without one case.</summary>
-    private static string? FindCase(Campaign campaign, int measure)
+    public static string? FindCase(Campaign campaign, int measure)
     {
         var isCost = campaign.IsCost(measure);
         return campaign.NamedCases.Count > 1 && !isCost && campaign.GetCases(measure).ToList() is [var only]

@@ -86,6 +86,7 @@ internal static class RunSummaries
             new LimitReading(text, measure, limit.Symbol, limit.Limit, symbol, worst.Mark ?? Verdict.Undecided)
         {
             Label = MeasureLabels.Get(campaign, limit.Measure, limit.Statistic),
+            NamedCase = MeasureLabels.FindCase(campaign, limit.Measure),
             Case = isStated ? null : MonitorRules.Shorten(ReadingText.NameCase(worst), MaxTextLength),
         };
         return reading with

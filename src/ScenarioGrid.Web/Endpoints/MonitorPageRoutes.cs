@@ -80,7 +80,10 @@ internal static class MonitorPageRoutes
             ?? throw new GridException(GridErrorCode.UnknownInstance, $"there is no instance '{name}'");
         var status = await registry.GetInstanceAsync(name, http.Caller());
         var monitors = status.Monitors.Length == 0 ? [] : await ListMonitorsAsync(http);
-        var snapshots = status.Latest is null ? null : await ReadSnapshotsAsync(registry, status, choice, http);
+        var kind = cache.Source.Catalog.Components.GetValueOrDefault(status.Kind);
+        var snapshots = status.Latest is null
+            ? null
+            : await ReadSnapshotsAsync(registry, status, choice, http) with { Kind = kind };
         return http.Page<InstancePage, InstanceView>(new InstanceView(status, monitors, snapshots, cache.NowUtc));
     }
 

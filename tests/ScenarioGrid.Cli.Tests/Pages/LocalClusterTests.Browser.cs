@@ -81,6 +81,41 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Assert.Single((await RunAsync("cluster", "status")).ErrorLines, line => line.Contains("was lost at"));
     }
 
+    [SkippableFact]
+    public async Task A_monitor_names_the_case_of_each_limit_and_its_instance_has_labels()
+    {
+        const string Instance = "scenario: {instances: {bridge: {kind: multisig-bridge, tvl: 60M USD}}}";
+        const string Campaign = """
+            version: 1
+            campaign: watched
+            paths: 16
+            scenario:
+              horizon: 2h
+              instances: {bridge: {from: bridge}}
+              stress:
+                - {name: keys, at: 1h, shock: key-compromise, target: bridge}
+                - {name: rush, at: 1h, shock: bridge-run, bridge: bridge, multiple: 2, for: 30m}
+              cases: {theft: [keys], busy-day: [rush]}
+            limits: [bridge.stolen.mean in theft < 1M USD, bridge.delayMax.mean in busy-day < 7h]
+            """;
+        await using var browser = await Browser.StartAsync();
+        (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
+        foreach (var value in new[] { "60M", "70M" })
+        {
+            await File.WriteAllTextAsync(_folder["bridge.yaml"], Instance.Replace("60M", value));
+            (await RunAsync("instance", "push", "bridge", "bridge.yaml", "--time", "now")).Expect(ExitCode.Ok);
+        }
+
+        await File.WriteAllTextAsync(_folder["campaign.yaml"], Campaign);
+        (await RunAsync("monitor", "add", "campaign.yaml")).Expect(ExitCode.Ok);
+        var page = await browser.OpenAsync(new Uri(State.Urls[0], "monitors/watched"));
+        await LogInAsync(page);
+
+        await Expect(page.Locator("#limits tbody td:last-child")).ToHaveTextAsync(["theft", "busy-day"]);
+        await page.GetByRole(AriaRole.Link, new() { Name = "bridge", Exact = true }).ClickAsync();
+        await Expect(page.Locator("#differences")).ToContainTextAsync("Value locked");
+    }
+
     private async Task LogInAsync(IPage page)
     {
         await page.GetByLabel("Token").FillAsync(SecretFile.Read(Files.TokenFile)!);

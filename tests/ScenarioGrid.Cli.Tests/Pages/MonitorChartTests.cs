@@ -61,11 +61,11 @@ public sealed class MonitorChartTests
     }
 
     [Theory]
-    [InlineData("bridge.stolen@theft.p95", null, "theft")]
-    [InlineData("bridge.stolen@theft.p95", "slow", "theft, slow")]
-    [InlineData("bridge.stolen.p95", null, "base case")]
-    public void A_limit_names_its_case(string measure, string? stressCase, string expected) =>
-        Assert.Equal(expected, (Reading with { Measure = measure, Case = stressCase }).DescribeCase());
+    [InlineData("theft", null, "theft")]
+    [InlineData("theft", "slow", "theft, slow")]
+    [InlineData(null, null, "base case")]
+    public void A_limit_names_its_case(string? namedCase, string? stressCase, string expected) =>
+        Assert.Equal(expected, (Reading with { NamedCase = namedCase, Case = stressCase }).DescribeCase());
 
     [Fact]
     public void An_older_page_ends_with_its_last_entry()

@@ -1,6 +1,5 @@
 using System.Globalization;
 using ScenarioGrid.Client.Monitoring;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 
@@ -45,9 +44,6 @@ internal static class MonitorText
         { IsPending: true } or { LastSuccess: null } => new("in progress"),
         _ => new("succeeded"),
     };
-
-    /// <summary>Returns the label of a parameter, such as "Detection time".</summary>
-    public static string GetLabel(string parameter) => Prose.Capitalise(DisplayNames.FromIdentifier(parameter));
 
     public static string FormatTime(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);

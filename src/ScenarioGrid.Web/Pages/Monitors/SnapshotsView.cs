@@ -1,4 +1,7 @@
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 
 namespace ScenarioGrid.Web.Pages.Monitors;
@@ -19,6 +22,9 @@ public sealed record SnapshotsView(
 
     /// <summary>The split of sales if the instance is a router, or else null.</summary>
     public RouterSplit? Split { get; init; }
+
+    /// <summary>The kind of the instance, or null if this server does not know it.</summary>
+    public ComponentKind? Kind { get; init; }
 
     public string Url => PageUrls.ForInstance(Status.Owner, Status.Name);
 
@@ -50,6 +56,10 @@ public sealed record SnapshotsView(
             }
         }
     }
+
+    /// <summary>Returns the label of a parameter, such as "Value locked" for "tvl".</summary>
+    public string GetLabel(string key) => Prose.Capitalise(
+        SettingLabels.GetName(key, Kind?.Parameters.FirstOrDefault(parameter => parameter.Name == key)));
 
     public string GetUrl(SnapshotSummary summary) =>
         new SnapshotChoice(null, summary.Version, Choice.Before).CreateUrl(Url);
