@@ -60,14 +60,17 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { State: "broken" } => run.Verdict,
         { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
+        { Done: 0, Owner: "" } when !IsRunning && !IsCompleted => $"There are no results yet. {Resumption}",
         { Done: 0 } => "There are no results yet.",
         { OtherVersion: { } version } => $"This run was {VerdictText.DescribeVersion(version)}.",
         { State: "completed" } => "",
         _ when IsChecking => "The checks are running, so the recommendation may still change.",
         { State: "running" } => "The run is not complete, so the recommendation may still change.",
         { Owner.Length: > 0 } => Gap,
-        _ => $"{Gap} Continue with: scenariogrid resume {run.Id}",
+        _ => $"{Gap} {Resumption}",
     };
+
+    private string Resumption => $"Continue with: scenariogrid resume {run.Id}";
 
     private string Gap => run.Done >= run.Cells
         ? "The checks after the sweep did not finish, so there is no verdict."

@@ -220,6 +220,8 @@ public sealed class ReportPageTests
 
         Assert.Equal(prepared, await MeasureAsync());
         Assert.Empty(await page.EvaluateAsync<string[]>(FindLostParts));
+        var body = (await page.Locator("body").BoundingBoxAsync())!;
+        Assert.Equal(717 - body.X - body.Width, body.X, tolerance: 1);
     }
 
     [SkippableFact]

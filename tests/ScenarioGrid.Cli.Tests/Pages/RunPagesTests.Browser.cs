@@ -35,6 +35,10 @@ public sealed partial class RunPagesTests
         await Expect(page.Locator("iframe")).Not.ToHaveAttributeAsync("data-version", firstVersion!);
         await Expect(page.FrameLocator("iframe").Locator("#first-screen")).ToBeVisibleAsync();
         await _site.AssertHealthyAsync(page, $"run-{width}-{scheme}");
+
+        await Expect(page.Locator("#print-advice")).ToBeHiddenAsync();
+        await page.EmulateMediaAsync(new() { Media = Media.Print });
+        await Expect(page.Locator("#print-advice")).ToBeVisibleAsync();
     }
 
     [SkippableFact]

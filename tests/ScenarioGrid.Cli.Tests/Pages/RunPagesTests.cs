@@ -55,7 +55,9 @@ public sealed partial class RunPagesTests(SmallRun small) : IAsyncLifetime
 
         Assert.DoesNotContain("Cancel run", page, StringComparison.Ordinal);
         Assert.Matches("<progress max=\"12\"", page);
-        Assert.Contains("events?after", await _site.Client.GetStringAsync("/runs/killed"), StringComparison.Ordinal);
+        var killed = await _site.Client.GetStringAsync("/runs/killed");
+        Assert.Contains("events?after", killed, StringComparison.Ordinal);
+        Assert.Contains("scenariogrid resume killed", killed, StringComparison.Ordinal);
     }
 
     [Theory]
