@@ -6,7 +6,11 @@ using Correlation = MathNet.Numerics.Statistics.Correlation;
 namespace ScenarioGrid.Analysis.Assumptions;
 
 /// <summary>A growing sample of one case in which all assumed inputs are drawn together.</summary>
-/// <remarks>See docs/method/assumptions.md for the sample sizes and their error rates.</remarks>
+/// <remarks>
+/// A limit is judged by its estimate, because a confidence bound would reject two breaches in 3,072 paths, and so most
+/// sound markets. The paths of one draw are correlated, so together they count as two in the decision to stop. See
+/// docs/method/assumptions.md for the error rates.
+/// </remarks>
 internal sealed class JointDraws(VariedCase varied)
 {
     private const int MinDraws = 32;

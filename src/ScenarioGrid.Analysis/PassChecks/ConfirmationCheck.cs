@@ -12,6 +12,8 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// <remarks>
 /// Among many alternatives that breach a limit, one is likely to pass by chance. The limits whose pass could be such a
 /// chance must pass again. An undecided test is repeated with more paths, so that sound candidates are rarely lost.
+/// The first test has as many paths as the case had, and the second three times as many. A third, with nine times as
+/// many, needs estimates that hold and a case that had no extra paths.
 /// </remarks>
 internal sealed class ConfirmationCheck : IPassCheck
 {

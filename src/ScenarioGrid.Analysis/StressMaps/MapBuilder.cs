@@ -15,6 +15,8 @@ internal delegate Task<Estimate[][]> SquareSimulator(IReadOnlyList<MapChange[]> 
 internal sealed class MapBuilder(ScenarioInputs inputs, int limit, Estimate[] tested, SquareSimulator simulate)
 {
     private const int MaxRows = 5;
+
+    /// <summary>The most shocks, and the most other inputs, that are tried as an axis.</summary>
     private const int MaxProbed = 8;
     private const int ProbePaths = 32;
     private const int MinSquarePaths = 96;

@@ -4,7 +4,9 @@ using ScenarioGrid.Kernel.Positions;
 namespace ScenarioGrid.Engine.Inputs.Positions;
 
 /// <summary>The reader of a lender's positions and assets from CSV or Parquet files.</summary>
-/// <remarks>docs/reference/positions.md describes the layouts and the checks.</remarks>
+/// <remarks>
+/// docs/reference/positions.md describes the layouts. <see cref="BookChecks"/> has the checks of plausibility.
+/// </remarks>
 public static class PositionFiles
 {
     /// <summary>The maximum number of assets.</summary>
