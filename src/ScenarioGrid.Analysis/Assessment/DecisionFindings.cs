@@ -47,7 +47,13 @@ internal sealed class DecisionFindings(Caveats run)
         var rows = evidence.Checks.Where(check => check.Cell == _cell.Index).SelectMany(check => check.Results);
         foreach (var values in rows.SelectMany(row => row.LaterValues).GroupBy(later => later.Limit))
         {
+            // A case that breaches the limit later has a worse figure than those that hold, and reports it itself.
             var limit = run.Campaign.Limits[values.Key];
+            if (rows.Any(row => row.Reason is { Code: FindingCode.HorizonTooShort } late && late.Subject == limit.Text))
+            {
+                continue;
+            }
+
             var worst = values.MaxBy(later => limit.AdverseSign * later.Value)!.Value;
             var isLoss = limit.IsUpper && run.Campaign.GetUnit(limit.Measure, limit.Statistic) == Usd.Info;
             yield return Note(FindingCode.LaterLoss, limit.Text, _cell.Index)

@@ -354,7 +354,10 @@ internal sealed class MeasureBinder
 
             var published = _all.Where(m => m.Name.StartsWith(instance.Name + ".", StringComparison.Ordinal))
                 .Select(m => m.BaseName[(instance.Name.Length + 1)..]).Union(Figures.ListNames(instance));
-            Report(at, "UNKNOWN_MEASURE", $"{owner} has no measure {Diagnostic.Quote(port)}", port, published);
+            var isSetting = instance.Kind.IndexOf(port) >= 0;
+            var remark = isSetting ? ", which is a setting; name a measure that it affects" : "";
+            var message = $"{owner} has no measure {Diagnostic.Quote(port)}{remark}";
+            Report(at, "UNKNOWN_MEASURE", message, isSetting ? "" : port, published);
         }
         else
         {

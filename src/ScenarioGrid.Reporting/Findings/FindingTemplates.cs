@@ -108,7 +108,7 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             Open, $"Nobody sells or pledges the stolen {Dollars(finding.GetFigure("stolen"))}, so no lender is tested",
             "A thief can borrow against the tokens before their price falls. If the campaign has such an attack "
             + "already, list it in this case, and let its \"lenders\" include every limited lender.",
-            $"Add this under \"stress\": - {finding.Subject}"),
+            $"To let the thief use the tokens, add this under \"stress\": - {finding.Subject}"),
         FindingCode.TheftBehindWrapper => new(
             Open, $"The stolen {Dollars(finding.GetFigure("stolen"))} cannot reach a lender that accepts a wrapper",
             "A real thief can wrap the tokens and borrow against them, but the simulated one pledges only the token "

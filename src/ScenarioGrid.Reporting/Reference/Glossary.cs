@@ -35,7 +35,15 @@ public sealed partial class Glossary(ComponentCatalog catalog)
     {
         ArgumentNullException.ThrowIfNull(name);
         return FindExact(name) ?? _topics.Find(name) ?? FindFigure(name) ?? FindByLabel(name)
-            ?? FindExact(ToFileSpelling(name));
+            ?? FindExact(ToFileSpelling(name)) ?? FindMeasure(name);
+    }
+
+    /// <summary>Returns the measures with a name, which may follow that of an instance as in a limit.</summary>
+    private Explanation? FindMeasure(string name)
+    {
+        var own = name[(name.LastIndexOf('.') + 1)..];
+        var measures = FindOwner(name) is null ? FindMeasures(port => port.Name == own) : [];
+        return measures is [] ? null : new Explanation(own, "measure", "", [], [], [CreateMeasureTable(measures)]);
     }
 
     /// <summary>Converts names such as "TWAP oracle" and "VaR 99" to their spelling in a campaign file.</summary>
@@ -134,11 +142,13 @@ public sealed partial class Glossary(ComponentCatalog catalog)
     }
 
     private List<(ComponentKind Kind, PortInfo Port)> FindMeasures(string label) =>
+        FindMeasures(port => port.DisplayName.Equals(label, StringComparison.OrdinalIgnoreCase));
+
+    private List<(ComponentKind Kind, PortInfo Port)> FindMeasures(Func<PortInfo, bool> matches) =>
     [
         .. from kind in catalog.Components.Values.OrderBy(k => k.Name, StringComparer.Ordinal)
            from port in kind.Ports
-           where port.Aggregation != Aggregation.None
-           where port.DisplayName.Equals(label, StringComparison.OrdinalIgnoreCase)
+           where port.Aggregation != Aggregation.None && matches(port)
            select (kind, port),
     ];
 

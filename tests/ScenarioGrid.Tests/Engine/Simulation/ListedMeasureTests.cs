@@ -27,6 +27,7 @@ public class ListedMeasureTests
 
     [Theory]
     [InlineData("router.cost.mean", "router has no measure 'cost' (known: backlog, capitalEfficiency, cost.deep, ")]
+    [InlineData("deep.liquidity.mean", "deep has no measure 'liquidity', which is a setting; name a measure that")]
     [InlineData("router.cost.deap.mean", "router.cost has no measure 'deap' (did you mean 'deep'?)")]
     public void The_error_for_an_unknown_measure_suggests_valid_names(string measure, string expected)
     {

@@ -236,6 +236,27 @@ public class RunSummaryTests
         Assert.Equal((1, "inconclusive"), (finding.Cell, finding.Subject));
     }
 
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void A_later_loss_within_its_limit_is_not_reported_beside_a_later_breach(bool breaches, int expected)
+    {
+        var holds = new CaseCheck(CaseId.Base, PassCheck.Horizon, CaseOutcome.Holds) { LaterValues = [new(0, 2e6)] };
+        var reason = new Finding(FindingCode.HorizonTooShort, FindingSeverity.Error).With("value", 11e6)
+            .With("horizon", 86_400) with { Subject = "vaults.badDebt.mean < 8M USD" };
+        var breach = new CaseCheck(CaseId.Base, PassCheck.Horizon, CaseOutcome.NotTested) { Reason = reason };
+        var evidence = new DecisionEvidence
+        {
+            Checks = [breaches
+                ? new(0, PassCheck.Losses, [holds, breach]) { Rejection = breach }
+                : new(0, PassCheck.Losses, [holds])],
+        };
+
+        var summary = Summarise(Create([1e6, 9e6, 10e6], evidence: evidence));
+
+        Assert.Equal(expected, summary.Findings.Count(finding => finding.Code == FindingCode.LaterLoss));
+    }
+
     [Fact]
     public void A_cheaper_configuration_that_a_check_rejected_shows_its_reason_and_figure()
     {
