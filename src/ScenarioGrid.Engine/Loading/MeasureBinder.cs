@@ -352,12 +352,7 @@ internal sealed class MeasureBinder
                 return null;
             }
 
-            var published = _all.Where(m => m.Name.StartsWith(instance.Name + ".", StringComparison.Ordinal))
-                .Select(m => m.BaseName[(instance.Name.Length + 1)..]).Union(Figures.ListNames(instance));
-            var isSetting = instance.Kind.IndexOf(port) >= 0;
-            var remark = isSetting ? ", which is a setting; name a measure that it affects" : "";
-            var message = $"{owner} has no measure {Diagnostic.Quote(port)}{remark}";
-            Report(at, "UNKNOWN_MEASURE", message, isSetting ? "" : port, published);
+            ReportUnknownMeasure(at, owner, instance, port);
         }
         else
         {
@@ -376,6 +371,16 @@ internal sealed class MeasureBinder
     /// <summary>Returns true for an instance that is declared, but whose own error has left it without ports.</summary>
     private bool IsUnbound(string name) =>
         _system.Locations.ContainsKey(name) && _system.Instances.All(instance => instance.Name != name);
+
+    private void ReportUnknownMeasure(SpecScalar at, string owner, InstanceSpec instance, string name)
+    {
+        var published = _all.Where(m => m.Name.StartsWith(instance.Name + ".", StringComparison.Ordinal))
+            .Select(m => m.BaseName[(instance.Name.Length + 1)..]).Union(Figures.ListNames(instance));
+        var isSetting = instance.Kind.IndexOf(name) >= 0;
+        var remark = isSetting ? ", which is a setting; name a measure that it affects" : "";
+        var message = $"{owner} has no measure {Diagnostic.Quote(name)}{remark}";
+        Report(at, "UNKNOWN_MEASURE", message, isSetting ? "" : name, published);
+    }
 
     private void Report(SpecScalar at, string code, string message, string typed, IEnumerable<string> known)
     {

@@ -85,6 +85,10 @@ public class AuthoringCommandTests(SmallRun run)
     [InlineData("price-path", "logShift")]
     [InlineData("expected shortfall (ES 99) of bad debt", "INSTANCE.badDebt.es99")]
     [InlineData("Probability of a successful attack (twap-manipulation)", "twap-manipulation.success")]
+    [InlineData("stolen", "multisig-bridge.stolen")]
+    [InlineData("bridge.delayMax", "multisig-bridge.delayMax")]
+    [InlineData("hidden-loss", "open run")]
+    [InlineData("annualLoss", "attack route")]
     public async Task Statistics_units_ports_and_shocks_are_explained(string name, string text) =>
         Assert.Contains(
             text, (await ConsoleRun.RunAsync("explain", name)).Expect(ExitCode.Ok).Out, StringComparison.Ordinal);
