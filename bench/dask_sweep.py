@@ -1,4 +1,4 @@
-"""The sleeping sweeps of workers.mjs on Dask, with four worker processes on loopback. See scaling.md.
+"""The sleeping sweeps of workers.mjs on Dask, with four worker processes on loopback. See README.md.
 
 Usage: python bench/dask_sweep.py WORKERS CASE...   where CASE is equal or mixed. It needs the package distributed.
 """

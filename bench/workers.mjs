@@ -1,5 +1,5 @@
 // Measures scheduling on four silos and a Redis on this machine. The workers sleep instead of computing.
-// See bench/scaling.md for the method.
+// See bench/README.md for the method.
 import { existsSync, readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <summary>The JIT warm-up, which computes a small built-in campaign while a new silo is idle.</summary>
 /// <remarks>
 /// With tiered compilation, .NET runs unoptimised and instrumented code before it optimises a method. The first cell of
-/// a process took nearly twice as long as later cells (bench/README.md). The warm-up stops if real work arrives,
+/// a process took nearly twice as long as later cells. The warm-up stops if real work arrives,
 /// because that work warms up the code too.
 /// </remarks>
 /// <param name="catalog">The available component kinds.</param>

@@ -264,7 +264,7 @@ public sealed class StolenFundsSale(StolenFundsSale.Parameters p) : Attack
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         [AttackWindow.GetTickLimit(ResolvedSeconds, blockSeconds)];
 
-    protected override void Start(in Tick tick, int i) => LenderOffers.Start();
+    protected override void Start(in Tick tick, int i) => LenderOffers.Reserve();
 
     protected override void BeginTick(in Tick tick) =>
         _frozenShare = p.FreezeTime > 0 ? -LaneMath.Expm1(-tick.Seconds / p.FreezeTime) : 1;

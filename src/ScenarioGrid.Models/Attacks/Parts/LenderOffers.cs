@@ -80,13 +80,14 @@ public sealed class LenderOffers : Part
     public int Count => BorrowLimit.Count;
 
     /// <summary>Reserves the memory for the offers, once the number of lenders is known.</summary>
-    internal void Start() => _offers ??= GC.AllocateUninitializedArray<Offer>(Count * LoanTiers.Count);
+    /// <remarks>An instance that is restored from a checkpoint is not started, so listing reserves it too.</remarks>
+    internal Span<Offer> Reserve() => _offers ??= GC.AllocateUninitializedArray<Offer>(Count * LoanTiers.Count);
 
     /// <summary>Returns the offers that pay at least an amount per token, in the order of the lenders.</summary>
     /// <remarks>A lender's published terms do not include the previous tick's pledge and its loan yet.</remarks>
     internal ReadOnlySpan<Offer> List(Vec minYield, int i)
     {
-        Span<Offer> buffer = _offers;
+        var buffer = Reserve();
         var count = 0;
         for (var lender = 0; lender < Count; lender++)
         {

@@ -159,7 +159,7 @@ public sealed class TemplateTests : IDisposable
         Assert.Contains("$1M of debt", post, StringComparison.Ordinal);
         Assert.All([ended.Expect(warns ? ExitCode.LimitViolated : ExitCode.Ok).Out, post], memo =>
         {
-            Assert.Equal(warns, memo.Contains("draft: true", StringComparison.Ordinal));
+            Assert.Equal(warns, memo.Contains("This is a draft", StringComparison.Ordinal));
             Assert.Equal(warns, memo.Contains("proposal fails", StringComparison.OrdinalIgnoreCase));
             Assert.Equal(!warns, memo.Contains("proposal passes", StringComparison.OrdinalIgnoreCase));
         });
