@@ -33,8 +33,14 @@ internal sealed class CoverageCheck : IPassCheck
     {
         bool ScalesThief(Axis axis) => axis is { Target: AxisTarget.Schedule, Parameter: StressTime.SeverityField }
             && plan.Campaign.Instances.Any(attack => attack.Name == axis.Owner && CaseCoverage.IsThief(attack));
-        IEnumerable<double> ListOtherValues(RequiredCase other) =>
-            Axis.Assign(plan.Axes, other.Request.Settings).Where(a => !ScalesThief(a.Axis)).Select(a => a.Value);
+        IEnumerable<double> ListOtherValues(RequiredCase other)
+        {
+            // The request of the base case omits the uncertainties.
+            var stated = other.Request.Settings;
+            var omitted = plan.Campaign.StressCases.BaseValues.Skip(stated.Length - plan.Cells.Axes.Count);
+            return Axis.Assign(plan.Axes, stated.Concat(omitted)).Where(a => !ScalesThief(a.Axis)).Select(a => a.Value);
+        }
+
         return cases.Where(other => ListOtherValues(other).SequenceEqual(ListOtherValues(required)))
             .Any(twin => !new CaseCoverage(plan, twin.Request.Settings).ListUnusedThefts().Contains(theft));
     }

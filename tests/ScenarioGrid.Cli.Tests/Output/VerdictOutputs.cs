@@ -48,7 +48,8 @@ internal static class VerdictOutputs
         }
 
         var table = Regex.Match(page, "(?s)id=\"block-configurations\".*?</table>").Value;
-        var rows = Regex.Matches(table, @"(?s)<tr><td><span>(\d+).*?>([^<]*)</span></td></tr>");
+        var later = table.Contains("Worse in a check", StringComparison.Ordinal) ? "<td(?:(?!<td).)*?</td>" : "";
+        var rows = Regex.Matches(table, $@"(?s)<tr><td><span>(\d+).*?>([^<]*)</span></td>{later}</tr>");
         var shown = rows.Select(row => (ParseNumber(row.Groups[1].Value), row.Groups[2].Value));
         Assert.Equal(words.Where(pair => pair.Value.Length > 0).Select(pair => (pair.Key, pair.Value)), shown);
     }
@@ -62,7 +63,8 @@ internal static class VerdictOutputs
         var block = SummaryTables.Configurations(new ReportData(StoredRun.Analyse(folder)).Summarise());
         foreach (var row in block.Tables.SelectMany(table => table.Rows).Where(_ => folder.Campaign.Limits.Count > 0))
         {
-            Assert.Equal(words[row.Cell!.Value], row.Values[^1].Text);
+            var status = block.Tables[0].Columns.Select(column => column.Heading).ToList().IndexOf("Status");
+            Assert.Equal(words[row.Cell!.Value], row.Values[status].Text);
             Assert.Contains(block.Title, text, StringComparison.Ordinal);
         }
     }

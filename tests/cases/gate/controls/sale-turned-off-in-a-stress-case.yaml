@@ -15,7 +15,7 @@ scenario:
   stress:
     - {at: 1h, shock: key-compromise, target: bridge}
     - {name: thief, at: 1h, attack: stolen-funds-sale, target: bridge, market: tok, venue: pool, pace: 1M USD/s}
-uncertainties: {cases: [{thief.severity: 0}]}
+uncertainties: {cases: [{thief.severity: 0}, {pool.liquidity: 1.9M USD}]}
 limits:
   - lender.badDebt.p95 < 1M USD
   - bridge.stolen.p95 < 100M USD
