@@ -78,7 +78,6 @@ install_tools() {
   local tool missing=()
   for tool in "$@"; do
     command -v "$tool" >/dev/null || case $tool in
-      node) missing+=(nodejs) ;;
       ip) missing+=(iproute2) ;;
       pgrep) missing+=(procps) ;;
       chromium*) missing+=("$tool" fonts-dejavu-core) ;;
@@ -91,6 +90,16 @@ install_tools() {
 }
 
 require_tools() { require "installed: $*" install_tools "$@"; }
+
+# Debian and Ubuntu have older versions of Node.js, so it comes from conda-forge unless the machine has it.
+install_node() {
+  has_node() { node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null; }
+  has_node && return
+  # The subshell contains the exit of a failed installation.
+  (. tests/deploy/lib.sh && require_programs "$work/node" node:nodejs=26.10.0) && PATH=$work/node/bin:$PATH && has_node
+}
+
+require_node() { require "installed: Node.js 26" install_node; }
 
 # The headless shell opens pages faster than the full browser, but Ubuntu has no package of it.
 install_browser() {
@@ -108,7 +117,7 @@ retry_download() {
 }
 
 require_site() {
-  require_tools node npm && require "installed: the site's packages" retry_download npm ci --prefix site
+  require_node && require "installed: the site's packages" retry_download npm ci --prefix site
 }
 
 # The launcher builds on its first use, which must precede the precompilation.

@@ -18,7 +18,7 @@ end() {
 }
 trap end EXIT
 [ -n "${TOOL:-}" ] || dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
-silo=${TOOL:-src/ScenarioGrid.Silo/bin/Release/net10.0}/ScenarioGrid.Silo.dll
+silo=${TOOL:-src/ScenarioGrid.Silo/bin/Release/net11.0}/ScenarioGrid.Silo.dll
 redis_port=$((20000 + RANDOM % 2000)) # The HTTP ports, 10,000 higher, must lie below the ephemeral ones.
 redis-server --port "$redis_port" --bind 127.0.0.1 --dir "$work" --appendonly yes --appendfsync always --save '' \
   >"$work/redis.log" 2>&1 &

@@ -9,7 +9,7 @@ import { join, resolve } from 'node:path';
 import { LocalCluster, root } from './local-cluster.mjs';
 
 const [file, ...options] = process.argv.slice(2);
-const cli = join(process.env.CLI ?? join(root, 'src/ScenarioGrid.Cli/bin/Release/net10.0'), 'ScenarioGrid.Cli.dll');
+const cli = join(process.env.CLI ?? join(root, 'src/ScenarioGrid.Cli/bin/Release/net11.0'), 'ScenarioGrid.Cli.dll');
 const limitHeap = mebibytes => ({ DOTNET_GCHeapHardLimit: (mebibytes * 2 ** 20).toString(16) });
 const secondsSince = start => ((performance.now() - start) / 1000).toFixed(0);
 const readStatus = pid => readFileSync(`/proc/${pid}/status`, 'utf8');

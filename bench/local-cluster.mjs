@@ -9,11 +9,11 @@ import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 export const sleeperFolder = join(root, 'bench/ScenarioGrid.Sleeper');
-export const sleeperPlugin = join(sleeperFolder, 'bin/Release/net10.0/ScenarioGrid.Sleeper.dll');
+export const sleeperPlugin = join(sleeperFolder, 'bin/Release/net11.0/ScenarioGrid.Sleeper.dll');
 export const sum = values => values.reduce((total, value) => total + value, 0);
 export const range = length => [...Array(length).keys()];
 
-const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Silo/bin/Release/net10.0'));
+const tool = resolve(process.env.TOOL ?? join(root, 'src/ScenarioGrid.Silo/bin/Release/net11.0'));
 const maxStartMilliseconds = 120_000;
 
 export class LocalCluster {

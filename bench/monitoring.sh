@@ -134,7 +134,7 @@ print_spread() {
 if [ -z "${SILO:-}" ]; then
   dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
 fi
-silo=${SILO:-src/ScenarioGrid.Silo/bin/Release/net10.0/ScenarioGrid.Silo.dll}
+silo=${SILO:-src/ScenarioGrid.Silo/bin/Release/net11.0/ScenarioGrid.Silo.dll}
 redis_port=$((20000 + RANDOM % 10000))
 
 start_cluster

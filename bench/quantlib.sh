@@ -10,7 +10,7 @@ trap 'rm -rf "$work"' EXIT
 g++ -O3 -march=native -std=c++17 bench/quantlib.cpp -o "$work/quantlib" -lQuantLib
 dotnet build -c Release -v q --nologo bench/ScenarioGrid.Bench >&2
 for _ in $(seq "${ROUNDS:-5}"); do
-  dotnet bench/ScenarioGrid.Bench/bin/Release/net10.0/ScenarioGrid.Bench.dll options | sed 's/^/ours /'
+  dotnet bench/ScenarioGrid.Bench/bin/Release/net11.0/ScenarioGrid.Bench.dll options | sed 's/^/ours /'
   "$work/quantlib" | sed 's/^/quantlib /'
 done | tee "$work/all" >&2
 median() { awk -v who="$1" -v what="$2" '$1 == who && $2 == what { print $3 }' "$work/all" | sort -g |

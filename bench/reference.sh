@@ -11,7 +11,7 @@ rounds=${ROUNDS:-5}
 paths=${PATHS:-655360}
 filter=${FILTER:-0}
 dotnet build -c Release -v q --nologo bench/ScenarioGrid.Bench >&2
-bench=(dotnet bench/ScenarioGrid.Bench/bin/Release/net10.0/ScenarioGrid.Bench.dll reference --paths "$paths")
+bench=(dotnet bench/ScenarioGrid.Bench/bin/Release/net11.0/ScenarioGrid.Bench.dll reference --paths "$paths")
 [ "$filter" = 1 ] && bench+=(--filter)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

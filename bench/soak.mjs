@@ -17,9 +17,9 @@ const minute = 60_000;
 const priorities = { ann: 'low', bob: 'normal', cid: 'high' };
 const owners = Object.keys(priorities);
 const siloCount = 3;
-const commandLine = join(root, 'src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll');
+const commandLine = join(root, 'src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll');
 // A further plug-in changes the engine's version, as a new release does.
-const newPlugin = join(root, 'tests/ScenarioGrid.TestPlugin/bin/Release/net10.0/ScenarioGrid.TestPlugin.dll');
+const newPlugin = join(root, 'tests/ScenarioGrid.TestPlugin/bin/Release/net11.0/ScenarioGrid.TestPlugin.dll');
 // The peak of the last quarter may exceed that of the quarter before it by these factors. Running decisions add keys.
 const maxGrowth = { siloMiB: 1.04, storeMiB: 1.04, storeKeys: 1.15 };
 // The quotas are small, so that they fill in the first minutes.

@@ -52,7 +52,7 @@ ours() { # NAME THREADS OPTIONS
   local name=$1 threads=$2
   shift 2
   TIMEFORMAT='%R %U %S'
-  { time dotnet src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll model-check "$@" --workers "$threads" -o json \
+  { time dotnet src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll model-check "$@" --workers "$threads" -o json \
     >"$work/out"; } 2>"$work/time" || true
   states=$(sed -n 's/.*"distinct": \([0-9]*\).*/\1/p' "$work/out")
   tail -n 1 "$work/time" | awk -v s="$states" -v m="$name" -v n="$threads" \

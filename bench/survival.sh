@@ -17,10 +17,10 @@ for file in examples/*/*.yaml; do
   found=("$runs/$name"-[0-9][0-9])
   if ((${#found[@]} == 0)); then
     # The exit code is the verdict on the current configuration, so only a missing run folder is an error.
-    dotnet src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll run "$file" --runs "$runs" >&2 || true
+    dotnet src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll run "$file" --runs "$runs" >&2 || true
     found=("$runs/$name"-[0-9][0-9])
   fi
   ((${#found[@]} > 0)) || { echo "$file could not be run" >&2; exit 2; }
   folders+=("${found[-1]}")
 done
-exec dotnet bench/ScenarioGrid.Bench/bin/Release/net10.0/ScenarioGrid.Bench.dll survival "${folders[@]}" "$@"
+exec dotnet bench/ScenarioGrid.Bench/bin/Release/net11.0/ScenarioGrid.Bench.dll survival "${folders[@]}" "$@"

@@ -1,6 +1,6 @@
 # The silo image. Build it with: docker build -f deploy/Dockerfile -t scenariogrid/silo:0.1.0 .
 # The build stage cross-compiles for the target architecture. Only its published files go into the final image.
-FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0-noble AS build
+FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0-resolute AS build
 ARG TARGETARCH
 ENV DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 WORKDIR /source
@@ -26,7 +26,7 @@ COPY src/ScenarioGrid.Silo/ScenarioGrid.Silo.csproj src/ScenarioGrid.Silo/packag
 # runtime-specific dependencies.
 RUN case "${TARGETARCH:-amd64}" in amd64) rid=linux-x64 ;; arm64) rid=linux-arm64 ;; *) exit 1 ;; esac \
     && echo "$rid" >rid \
-    && sed -i 's|^  }$|, "net10.0/'"$rid"'": {} }|' src/*/packages.lock.json \
+    && sed -i 's|^  }$|, "net11.0/'"$rid"'": {} }|' src/*/packages.lock.json \
     && dotnet restore --locked-mode -r "$rid" -p:SelfContained=false -p:PublishReadyToRun=true src/ScenarioGrid.Silo
 
 COPY src/ src/
@@ -38,7 +38,7 @@ RUN dotnet publish --no-restore -c Release -r "$(cat rid)" --self-contained fals
     -o /app src/ScenarioGrid.Silo
 
 # The chiseled base image has no shell and no package manager, and runs as a non-root user.
-FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble-chiseled AS final
+FROM mcr.microsoft.com/dotnet/aspnet:11.0-resolute-chiseled AS final
 WORKDIR /app
 COPY --from=build /app ./
 # Disable the diagnostics socket in /tmp, so that other processes in the container cannot attach to the silo.

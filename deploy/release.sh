@@ -92,7 +92,7 @@ build_python() {
 
 # restore_for RUNTIME: restores the locked packages and the runtime packs. deploy/Dockerfile explains the edit.
 restore_for() {
-  sed -i -e '\|^, "net10.0/|s|.*|  }|' -e 's|^  }$|, "net10.0/'"$1"'": {} }|' src/*/packages.lock.json
+  sed -i -e '\|^, "net11.0/|s|.*|  }|' -e 's|^  }$|, "net11.0/'"$1"'": {} }|' src/*/packages.lock.json
   # With -r in place of the property, the restore would also include the runtime of this machine.
   quietly dotnet restore src/ScenarioGrid.Cli --locked-mode -p:RuntimeIdentifier="$1" -p:SelfContained=true \
     -p:PublishReadyToRun=true

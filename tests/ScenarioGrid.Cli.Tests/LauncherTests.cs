@@ -6,7 +6,7 @@ public sealed class LauncherTests : IDisposable
     private const string FakeDotnet = """
         #!/bin/sh
         echo "$1 pgo=${DOTNET_TieredPGO:-default}" >&2
-        [ ! -e broken ] && touch src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
+        [ ! -e broken ] && touch src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll
         """;
 
     private static readonly string[] BuildAndRun = ["build pgo=0", "exec pgo=default"];

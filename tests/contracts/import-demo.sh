@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Starts a local chain, deploys Aave 3.6 and a Uniswap v3 pool, opens 40 accounts, imports them and runs the starter
-# campaign to a recommendation. It needs Node.js 20, npm and jq. See docs/how-to/import.md.
+# campaign to a recommendation. It needs Node.js 26, npm and jq. See docs/how-to/import.md.
 #
 # usage: tests/contracts/import-demo.sh [FOLDER]
 # FOLDER receives the import and the run. Without it, they go to a temporary folder that is deleted.

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Installs the packages of package-lock.json and compiles the contracts that are published as source.
-# A second call does nothing unless the lock file or a source has changed. Requires Node.js 18 or later, and npm.
+# A second call does nothing unless the lock file or a source has changed. Requires Node.js 26 or later, and npm.
 set -euo pipefail
 cd "$(dirname "$0")"
 
 if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
-  echo "tests/contracts/install.sh: Node.js or npm is missing. On Debian or Ubuntu: apt-get install nodejs npm" >&2
+  echo "tests/contracts/install.sh: Node.js or npm is missing. Install Node.js 26 or later." >&2
   exit 1
 fi
 

@@ -8,8 +8,8 @@ archive=$(realpath "${1:?usage: tests/deploy/archive.sh ARCHIVE}")
 cd "$(dirname "$0")/../.."
 . tests/deploy/lib.sh
 campaign=$PWD/samples/Library/lending.yaml
-ordinary_cli=$PWD/src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
-plugin=$PWD/tests/ScenarioGrid.TestPlugin/bin/Release/net10.0/ScenarioGrid.TestPlugin.dll
+ordinary_cli=$PWD/src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll
+plugin=$PWD/tests/ScenarioGrid.TestPlugin/bin/Release/net11.0/ScenarioGrid.TestPlugin.dll
 [ -f "$ordinary_cli" ] || fail "run this first: dotnet build -c Release src/ScenarioGrid.Cli"
 [ -f "$plugin" ] || fail "run this first: dotnet build -c Release tests/ScenarioGrid.TestPlugin"
 unset "${!SCENARIOGRID_@}"

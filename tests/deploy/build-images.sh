@@ -23,7 +23,7 @@ create_root() {
 }
 
 create_dotnet_root() {
-  create_root "$1" "$dotnet"/{dotnet,shared/Microsoft.NETCore.App/10*/libcoreclr.so} "$libraries/libssl.so.3" "${@:2}"
+  create_root "$1" "$dotnet"/{dotnet,shared/Microsoft.NETCore.App/11*/libcoreclr.so} "$libraries/libssl.so.3" "${@:2}"
   cp -L "$libraries/libssl.so.3" "$1$libraries"
   mkdir -p "$1/usr/share/dotnet"
 }
@@ -43,7 +43,7 @@ fill_package_cache() {
   mkdir packs
   cp "$context/global.json" packs
   echo '<Project Sdk="Microsoft.NET.Sdk.Web" />' >packs/packs.csproj
-  dotnet restore packs --use-current-runtime -p:TargetFramework=net10.0 -p:PublishReadyToRun=true -p:NuGetAudit=false
+  dotnet restore packs --use-current-runtime -p:TargetFramework=net11.0 -p:PublishReadyToRun=true -p:NuGetAudit=false
   dotnet restore "$context/src/ScenarioGrid.Silo" --locked-mode
 }
 

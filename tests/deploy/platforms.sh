@@ -37,7 +37,7 @@ compile_hook() {
   cat >"$work/hook/ExampleBits.csproj" <<'PROJECT'
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
-    <TargetFramework>net10.0</TargetFramework>
+    <TargetFramework>net11.0</TargetFramework>
     <ImplicitUsings>enable</ImplicitUsings>
   </PropertyGroup>
   <ItemGroup><Reference Include="../*-linux-x64/ScenarioGrid.*.dll" Private="false" /></ItemGroup>

@@ -6,7 +6,7 @@ url=http://localhost:8080
 tokens=${work:?image.sh sets the folder}/volumes/silo-secrets/tokens
 export no_proxy=localhost
 
-scenariogrid() { dotnet src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll "$@"; }
+scenariogrid() { dotnet src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll "$@"; }
 print_token() { tests/deploy/run-services.py "$work" run secrets token; }
 
 check_engine_version() {

@@ -6,7 +6,7 @@ set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 alone=${1:+$(realpath "$1")}
 work=$(mktemp -d)
-scenariogrid() { dotnet "$root/src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll" "$@"; }
+scenariogrid() { dotnet "$root/src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll" "$@"; }
 read_hash() { sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "$1/manifest.json" | grep .; }
 clean_up() {
   (cd "$work" && scenariogrid cluster down) >/dev/null 2>&1 || true

@@ -7,7 +7,7 @@ work=$(mktemp -d)
 child=
 cleanup() { [ -n "$child" ] && kill -9 "$child" 2>/dev/null; rm -rf "$work"; }
 trap cleanup EXIT
-cli=src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll
+cli=src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll
 # A small budget of further paths still exercises the simulations after the sweep. Long ticks save time.
 options=("examples/${1:-oracles/oracle-window}.yaml" --paths 16 --set extraPaths=256 --id same
   --set scenario.tick=1m --set scenario.stressTick=1m)

@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 root=$PWD
 work=$(mktemp -d)
-grid() { dotnet "$root/src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll" "$@"; }
+grid() { dotnet "$root/src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll" "$@"; }
 # Exit codes 98 and 99 report the verdict on the limits, which is irrelevant with so few paths.
 ignore_verdict() { "$@" || [[ $? =~ ^9[89]$ ]]; }
 cleanup() {

@@ -10,7 +10,7 @@ work=$(mktemp -d)
 version=0.0.0-client.$(date +%s).$$
 cache=$(dotnet nuget locals global-packages --list --force-english-output | sed -n 's/^global-packages: //p')
 
-scenariogrid() { dotnet "$root/src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll" "$@"; }
+scenariogrid() { dotnet "$root/src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll" "$@"; }
 clean_up() {
   (cd "$work" && scenariogrid cluster down) >/dev/null 2>&1 || true
   rm -rf "$work" "${cache:?}"/scenariogrid.*/"$version"

@@ -55,7 +55,7 @@ sample_options=(-c Release --artifacts-path "$work/build" -p:TreatWarningsAsErro
 quietly dotnet test samples/CustomComponent/Cppi.Tests "${sample_options[@]}" \
   -- RunConfiguration.TreatNoTestsAsError=true
 quietly dotnet build samples/Library "${sample_options[@]}"
-for file in README.md LICENSE lib/net10.0/ScenarioGrid.Testing.xml; do
+for file in README.md LICENSE lib/net11.0/ScenarioGrid.Testing.xml; do
   [ -s "$cache/scenariogrid.testing/$version/$file" ] || fail "ScenarioGrid.Testing lacks $file"
 done
 

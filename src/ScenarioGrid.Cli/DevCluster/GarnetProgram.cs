@@ -52,12 +52,12 @@ internal static class GarnetProgram
     }
 
     private static string GetBuiltAssembly(string project) =>
-        Path.Combine(project, "bin", "Release", "net10.0", $"{Project}.dll");
+        Path.Combine(project, "bin", "Release", "net11.0", $"{Project}.dll");
 
     /// <summary>Returns the store's project if this program is in the build output of a clone, or else null.</summary>
     private static string? FindProjectFolder()
     {
-        // The program is in src/PROJECT/bin/CONFIGURATION/net10.0, or in the same place below tests.
+        // The program is in src/PROJECT/bin/CONFIGURATION/net11.0, or in the same place below tests.
         var project = Path.GetFullPath($"../../../../../src/{Project}", AppContext.BaseDirectory);
         return File.Exists(Path.Combine(project, $"{Project}.csproj")) ? project : null;
     }

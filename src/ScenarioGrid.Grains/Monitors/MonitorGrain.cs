@@ -231,7 +231,8 @@ internal sealed class MonitorGrain(
     {
         _deleted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await _stored.UpdateAsync(current => current is null ? null : current with { Phase = MonitorPhase.Removing });
-        await Task.WhenAny(_deleted.Task, Task.Delay(MaxDeletionWait));
+        await _deleted.Task.WaitAsync(MaxDeletionWait)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<TimeSpan?> AdvanceAsync()

@@ -39,7 +39,13 @@ internal sealed class RedisAuthProbe(ConfigurationOptions options)
             probe = _probe;
         }
 
-        return await Task.WhenAny(probe, Task.Delay(ProbeTimeout)) == probe
-            && await probe == RedisErrors.AuthenticationFailed;
+        try
+        {
+            return await probe.WaitAsync(ProbeTimeout) == RedisErrors.AuthenticationFailed;
+        }
+        catch (TimeoutException)
+        {
+            return false;
+        }
     }
 }

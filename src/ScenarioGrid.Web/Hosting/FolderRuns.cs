@@ -144,7 +144,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or GridException)
         {
-            await Console.Error.WriteLineAsync($"{folder.Id} was aborted: {e.Message}");
+            await Console.Error.WriteLineAsync($"{folder.Id} was aborted: {e.Message}", CancellationToken.None);
         }
     }
 

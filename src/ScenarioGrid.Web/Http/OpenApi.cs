@@ -20,8 +20,12 @@ internal static class OpenApi
     private static readonly int[] CommonErrorStatuses = [401, 403, 429, 500, 503, 504];
 
     /// <summary>Registers the services that generate the document.</summary>
-    public static void AddDocument(IServiceCollection services) =>
-        services.AddOpenApi(Document, options => options.AddDocumentTransformer(DescribeApiAsync));
+    public static void AddDocument(IServiceCollection services) => services.AddOpenApi(Document, options =>
+    {
+        // Users generate clients from the document, so its version does not follow the framework's default.
+        options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
+        options.AddDocumentTransformer(DescribeApiAsync);
+    });
 
     /// <summary>Documents the error statuses of a route, in addition to those that all routes can return.</summary>
     public static RouteHandlerBuilder ProducesErrors(this RouteHandlerBuilder route, params int[] statuses)
@@ -43,7 +47,7 @@ internal static class OpenApi
             {
                 Required = true,
                 Description = "The campaign file, at most 4 MiB of UTF-8.",
-                Content = new Dictionary<string, OpenApiMediaType> { ["application/yaml"] = text },
+                Content = new Dictionary<string, IOpenApiMediaType> { ["application/yaml"] = text },
             };
             return Task.CompletedTask;
         });
@@ -53,11 +57,12 @@ internal static class OpenApi
         route.AddOpenApiOperationTransformer(async (operation, context, cancellationToken) =>
         {
             var schema = await context.GetOrCreateSchemaAsync(typeof(T), null, cancellationToken);
+            var json = new OpenApiMediaType { Schema = schema };
             operation.RequestBody = new OpenApiRequestBody
             {
                 Required = true,
                 Description = "At most 4 MiB of UTF-8. Unknown properties are rejected.",
-                Content = new Dictionary<string, OpenApiMediaType> { ["application/json"] = new() { Schema = schema } },
+                Content = new Dictionary<string, IOpenApiMediaType> { ["application/json"] = json },
             };
         });
 

@@ -144,7 +144,7 @@ export class Cluster {
 }
 
 function getAssembly(project) {
-  return path.join(ROOT, 'src', project, 'bin/Release/net10.0', `${project}.dll`);
+  return path.join(ROOT, 'src', project, 'bin/Release/net11.0', `${project}.dll`);
 }
 
 /** Returns a port without a listener. It is below the range that the kernel assigns to outgoing connections. */

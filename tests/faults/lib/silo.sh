@@ -1,9 +1,9 @@
 # Starts and stops silo processes. Each has its own namespace, one worker and an HTTP API that requires a token.
 
-silo_dll=${FAULTS_SILO:-src/ScenarioGrid.Silo/bin/Release/net10.0/ScenarioGrid.Silo.dll}
-cli_dll=${FAULTS_CLI:-src/ScenarioGrid.Cli/bin/Release/net10.0/ScenarioGrid.Cli.dll}
-switch_dll=tests/ScenarioGrid.DelaySwitch/bin/Release/net10.0/ScenarioGrid.DelaySwitch.dll
-poison_dll=tests/ScenarioGrid.PoisonSilo/bin/Release/net10.0/ScenarioGrid.PoisonSilo.dll
+silo_dll=${FAULTS_SILO:-src/ScenarioGrid.Silo/bin/Release/net11.0/ScenarioGrid.Silo.dll}
+cli_dll=${FAULTS_CLI:-src/ScenarioGrid.Cli/bin/Release/net11.0/ScenarioGrid.Cli.dll}
+switch_dll=tests/ScenarioGrid.DelaySwitch/bin/Release/net11.0/ScenarioGrid.DelaySwitch.dll
+poison_dll=tests/ScenarioGrid.PoisonSilo/bin/Release/net11.0/ScenarioGrid.PoisonSilo.dll
 workers=1
 exit_seconds=15
 # Exit codes that are accepted from a silo after SIGTERM.

@@ -169,7 +169,7 @@ public class AuthoringCommandTests(SmallRun run)
     {
         using var json = JsonDocument.Parse(
             (await ConsoleRun.RunAsync("version", "-o", "json")).Expect(ExitCode.Ok).Out);
-        Assert.StartsWith(".NET 10", json.RootElement.GetProperty("runtime").GetString(), StringComparison.Ordinal);
+        Assert.StartsWith(".NET 11", json.RootElement.GetProperty("runtime").GetString(), StringComparison.Ordinal);
         Assert.Contains(json.RootElement.GetProperty("simdBits").GetString(), (string[])["64", "128", "256", "512"]);
     }
 }
