@@ -7,7 +7,7 @@ import shutil
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-START = datetime.datetime(2001, 1, 1)
+START = datetime.datetime(2001, 1, 1, tzinfo=datetime.UTC)
 
 # The name, price, liquidation threshold and price factor of each asset. Only the last is borrowed.
 ASSETS = [

@@ -241,7 +241,8 @@ public class RunSummaryTests
     [InlineData(true, 0)]
     public void A_later_loss_within_its_limit_is_not_reported_beside_a_later_breach(bool breaches, int expected)
     {
-        var holds = new CaseCheck(CaseId.Base, PassCheck.Horizon, CaseOutcome.Holds) { LaterValues = [new(0, 2e6)] };
+        var stressed = new CaseId("vaults.debt 200M USD");
+        var holds = new CaseCheck(stressed, PassCheck.Horizon, CaseOutcome.Holds) { LaterValues = [new(0, 2e6)] };
         var reason = new Finding(FindingCode.HorizonTooShort, FindingSeverity.Error).With("value", 11e6)
             .With("horizon", 86_400) with { Subject = "vaults.badDebt.mean < 8M USD" };
         var breach = new CaseCheck(CaseId.Base, PassCheck.Horizon, CaseOutcome.NotTested) { Reason = reason };
@@ -254,6 +255,7 @@ public class RunSummaryTests
 
         var summary = Summarise(Create([1e6, 9e6, 10e6], evidence: evidence));
 
+        Assert.Equal(0, summary.Reported!.Configuration.Cell);
         Assert.Equal(expected, summary.Findings.Count(finding => finding.Code == FindingCode.LaterLoss));
     }
 
