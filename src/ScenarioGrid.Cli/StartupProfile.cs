@@ -49,9 +49,9 @@ internal sealed class StartupProfile
         {
             action();
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The list changes only the speed.
+            // The list changes only the speed. The last type is thrown at a limit on the size of files.
         }
     }
 

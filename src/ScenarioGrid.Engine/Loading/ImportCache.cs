@@ -84,9 +84,9 @@ internal sealed class ImportCache(string folder)
             File.WriteAllBytes(GetPath(key), content.GetBuffer().AsSpan(0, (int)content.Length));
             RemoveOldest();
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The next command imports the files again.
+            // The next command imports the files again. The last type is thrown at a limit on the size of files.
         }
     }
 
