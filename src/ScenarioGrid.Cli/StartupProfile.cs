@@ -51,7 +51,7 @@ internal sealed class StartupProfile
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The list changes only the speed. The last type is thrown at a limit on the size of files.
+            // The list changes only the speed. A file size limit causes the ArgumentOutOfRangeException.
         }
     }
 

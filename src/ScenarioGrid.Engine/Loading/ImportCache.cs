@@ -86,7 +86,7 @@ internal sealed class ImportCache(string folder)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
-            // The next command imports the files again. The last type is thrown at a limit on the size of files.
+            // The next command imports the files again. A file size limit causes the ArgumentOutOfRangeException.
         }
     }
 
