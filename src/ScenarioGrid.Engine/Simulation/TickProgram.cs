@@ -66,7 +66,7 @@ internal sealed class TickProgram
                 Conservation.Check(step.Instance, tick, paths);
                 break;
             case PhaseAction.Quote or PhaseAction.QuoteClose:
-                ((QuotingComponent)step.Component).Quote(tick);
+                step.Quoter!.Quote(tick);
                 break;
             default:
                 ClaimExchange.Perform(step.Action, step.Component, tick);
@@ -98,6 +98,7 @@ internal sealed class TickProgram
                 {
                     FirstSum = first,
                     EndOfSums = _sums.Count,
+                    Quoter = component as QuotingComponent,
                     Claimant = isClaimant ? (IDepthClaimant)component : null,
                 };
             }

@@ -19,6 +19,9 @@ internal readonly record struct TickStep(
     /// <summary>The index after the last of these sums.</summary>
     public int EndOfSums { get; init; }
 
+    /// <summary>The component if it quotes, or else null.</summary>
+    public QuotingComponent? Quoter { get; init; }
+
     /// <summary>The component if it claims depth in another phase, or else null.</summary>
     public IDepthClaimant? Claimant { get; init; }
 }

@@ -30,6 +30,8 @@ public sealed record PortInfo(
     Route? Route, double? Fallback, Aggregation Aggregation, double Low, double High, string? BalanceAsset,
     string? InflowAsset, string? OutflowAsset)
 {
+    private readonly PropertyGetters _getters = new(PropertyChain);
+
     /// <summary>The reason why the port is no measure with the instance's data, or null.</summary>
     public string? ExclusionReason { get; init; }
 
@@ -218,9 +220,9 @@ public sealed record PortInfo(
     public object Read(Component component)
     {
         object owner = component;
-        for (var level = 0; level < PropertyChain.Count; level++)
+        foreach (var get in _getters.All)
         {
-            var value = PropertyGetter.Get(PropertyChain[level])(owner);
+            var value = get(owner);
             owner = value is PartMap map ? map.At(KeyIndex) : value;
         }
 

@@ -25,9 +25,14 @@ internal static class InitialRoutes
 
         var values = self.Kind.Parameters.Select(parameter => self.FindValue(parameter.Name) ?? parameter.Default);
         var component = (T)self.Kind.Create([.. values]);
-        foreach (var lane in self.Kind.Ports.Select(port => port.Read(component)).OfType<Lane>())
+        var lanes = self.Kind.Ports.Select(port => port.Read(component)).OfType<Lane>().ToList();
+        var memory = new LaneMemory(lanes.Sum(lane => lane.Rows) * Vec.Width);
+        var offset = 0;
+        foreach (var lane in lanes)
         {
-            lane.Attach(Vec.Width);
+            lane.Attach(memory, offset, Vec.Width);
+            lane.AllRows.Fill(lane.Initial);
+            offset += lane.AllRows.Length;
         }
 
         component.Start(new Tick(index: 0, count: 1, seconds: 1, firstPath: 0, Vec.Width, default, default));
