@@ -282,9 +282,10 @@ public static class LaneMath
     /// </summary>
     /// <remarks>
     /// Following IEEE 754-2019 section 9.2.1, x^0 and 1^y are 1. 0^y is 0 for y &gt; 0 and infinite for y &lt; 0. In
-    /// all other cases a negative x or a NaN argument returns NaN. Negative zero counts as 0.
+    /// all other cases a negative x or a NaN argument returns NaN. Negative zero counts as 0. The method is not
+    /// inlined, because it would use up the limit of callers that rarely reach it.
     /// </remarks>
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public static Vec Pow(Vec x, Vec y)
     {
         var exponent = SplitExponent(x.Value, out var m);

@@ -363,7 +363,10 @@ public sealed class ProofOfStakeChain(ProofOfStakeChain.Parameters p) : Componen
     private (Vec Used, Vec Demanded) MakeBlocks(int i, Mask up, Vec demand, Vec proposing)
     {
         var fee = IsFirstPrice ? ClearingPrice : GasMarket.BaseFee;
-        var market = new FeeMarket.State { Fee = fee[i], DemandFactor = Willingness[i], Waiting = Backlog[i] };
+        FeeMarket.State market = default;
+        market.Fee = fee[i];
+        market.DemandFactor = Willingness[i];
+        market.Waiting = Backlog[i];
         if (IsFirstPrice)
         {
             _firstPrice.Clear(ref market, GasMarket.Slots, demand, proposing);

@@ -235,7 +235,7 @@ public sealed class AggregatorVenue : Venue
         Publish(i, scale);
         flows.AddBase(VenuePorts.ReserveBase[i] - baseAfterOrders);
         flows.AddQuote(VenuePorts.ReserveQuote[i] - quoteAfterOrders);
-        var opening = VenuePorts.LoadOpeningFlows(i);
+        VenuePorts.LoadOpeningFlows(i, out var opening);
         flows.AddBase(opening.BaseIn - opening.BaseOut);
         flows.AddQuote(opening.QuoteIn - opening.QuoteOut);
         VenuePorts.Publish(i, flows);

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Formulas.Amm;
 
 /// <summary>
@@ -52,19 +54,31 @@ internal readonly record struct NoiseTraderFlow
 
     /// <summary>Draws the quote amounts bought and sold in a tick, given the mean numbers of buys and sells.</summary>
     /// <returns>Number of trades.</returns>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec Draw(in RandomWords words, Vec buys, Vec sells, out Vec buy, out Vec sell)
     {
         (buys, sells) = Counts.Poisson(buys, words.Coarse0, sells, words.Coarse1);
-        buy = (buys > 0).Any ? Sum(buys, words.Coarse2) : 0;
-        sell = (sells > 0).Any ? Sum(sells, words.Coarse3) : 0;
-        return buys + sells;
+        var trades = buys + sells;
+        (buy, sell) = (trades > 0).Any ? Sum(buys, words.Coarse2, sells, words.Coarse3) : default;
+        return trades;
     }
 
-    /// <summary>Draws the total quote value of an integer number of trades, which is 0 for no trades.</summary>
-    public Vec Sum(Vec trades, Vec uniform)
+    /// <summary>Draws the total quote values of integer numbers of buys and sells. No trades give 0.</summary>
+    /// <remarks>The two sides alternate, so that the processor overlaps their long chains of operations.</remarks>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public (Vec Buy, Vec Sell) Sum(Vec buys, Vec buyUniform, Vec sells, Vec sellUniform)
     {
-        var variance = LaneMath.Log1p(_relativeVariance / Vec.Max(trades, 1));
-        var z = Gaussian.Inverse(uniform);
-        return trades * _meanSize * LaneMath.Exp(Vec.Sqrt(variance) * z - 0.5 * variance);
+        var buyScore = Gaussian.Inverse(buyUniform);
+        var sellScore = Gaussian.Inverse(sellUniform);
+        var buyVariance = GetLogVariance(buys);
+        var sellVariance = GetLogVariance(sells);
+        return (GetTotal(buys, buyVariance, buyScore), GetTotal(sells, sellVariance, sellScore));
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vec GetLogVariance(Vec trades) => LaneMath.Log1p(_relativeVariance / Vec.Max(trades, 1));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vec GetTotal(Vec trades, Vec variance, Vec z) =>
+        trades * _meanSize * LaneMath.Exp(Vec.Sqrt(variance) * z - 0.5 * variance);
 }

@@ -45,7 +45,7 @@ internal sealed class CohortSorter
     {
         if (_rows <= MaxExchangedRows)
         {
-            ExchangeNeighbours(i);
+            ExchangeNeighbours(changedRows, i);
         }
         else if (!IsSorted(Math.Min(changedRows + 1, _rows), i))
         {
@@ -53,12 +53,12 @@ internal sealed class CohortSorter
         }
     }
 
-    private void ExchangeNeighbours(int i)
+    private void ExchangeNeighbours(int changedRows, int i)
     {
         // A pair can be out of order only if one of its rows has moved, so a pass visits only the rows near the swaps
         // of the previous pass and follows its own.
         var firstSwap = 0;
-        var lastSwap = _rows;
+        var lastSwap = changedRows - 1;
         for (var last = _rows - 1; last > 0 && lastSwap >= 0; last--)
         {
             var start = Math.Max(firstSwap - 1, 0);

@@ -417,18 +417,18 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         return Vec.Select(hasHeadroom, _rules.LoanToValue, 1 / _rules.MinTotalRatio);
     }
 
-    /// <summary>Returns the prices and limits that borrowers face.</summary>
-    private BorrowerActions BeginBorrowerActions(int i)
+    /// <summary>Sets the prices and limits that borrowers face. They are too large to be returned as a copy.</summary>
+    private void BeginBorrowerActions(int i, out BorrowerActions actions)
     {
         var price = MonitoredPrice(i);
-        var actions = new BorrowerActions
-        {
-            Price = price, DebtUnitPrice = DebtUnitPrice(i), LoanFee = LoanFee[i],
-            Cash = Vec.Where(!Frozen.IsOn(i), Lendable(i)),
-            SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Vec.Where(!Frozen.IsOn(i), Caps.SupplyRoom[i] * price),
-            MarketPrice = MarketPrice(i) / DebtUnitPrice(i),
-            CollateralCash = GetCollateralCash(i),
-        };
+        actions = default;
+        actions.Price = price;
+        actions.DebtUnitPrice = DebtUnitPrice(i);
+        actions.LoanFee = LoanFee[i];
+        actions.Cash = Vec.Where(!Frozen.IsOn(i), Lendable(i));
+        actions.SupplyCapacity = _p.Caps.BlocksTopUps ? 0 : Vec.Where(!Frozen.IsOn(i), Caps.SupplyRoom[i] * price);
+        actions.MarketPrice = MarketPrice(i) / actions.DebtUnitPrice;
+        actions.CollateralCash = GetCollateralCash(i);
         if (_p.Borrowers.Policy == BorrowerPolicy.Sell)
         {
             actions.Bids = Liquidators.GetExpectedBids(slices: 1, i);
@@ -436,8 +436,6 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
             actions.QuoteReserve = Vec.Where(Liquidators.Sales.IsUp[i], actions.Bids.Quote);
             actions.FeeFactor = actions.Bids.FeeFactor;
         }
-
-        return actions;
     }
 
     /// <summary>Records borrowers' payments and sends their orders.</summary>
@@ -462,7 +460,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         if (_p.Borrowers.Policy != BorrowerPolicy.Passive)
         {
             _race = BorrowerRace.Create(tick, _p.Borrowers.ReactionDelay, Liquidators.Keepers, rounds.Attempts, i);
-            var actions = BeginBorrowerActions(i);
+            BeginBorrowerActions(i, out var actions);
             _hasLateBorrowers = Borrowers.Defend(tick, ref actions, IsOpen(i), _race, i);
             EndBorrowerActions(actions, i);
         }
@@ -606,10 +604,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     {
         if (_hasLateBorrowers.Any)
         {
-            var actions = BeginBorrowerActions(i);
-            Borrowers.DefendLate(tick, ref actions, _hasLateBorrowers, _race, i);
-            Borrowers.UpdateTriggerPrices(i);
-            EndBorrowerActions(actions, i);
+            DefendLate(tick, i);
         }
 
         Liquidators.EndTick(tick, i);
@@ -640,7 +635,17 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         }
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void DefendLate(in Tick tick, int i)
+    {
+        BeginBorrowerActions(i, out var actions);
+        Borrowers.DefendLate(tick, ref actions, _hasLateBorrowers, _race, i);
+        Borrowers.UpdateTriggerPrices(i);
+        EndBorrowerActions(actions, i);
+    }
+
     /// <summary>Values open positions and keepers' unsettled sales at the end of the run.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void MarkToMarket(Vec inventoryLoss, int i)
     {
         var debtUnitPrice = DebtUnitPrice(i);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Parts.Time;
 
 namespace ScenarioGrid.Models.Parts.Trading;
@@ -98,13 +99,18 @@ public sealed class CircuitBreaker(CircuitBreakerParameters p) : Part
     /// Checks the spot price <paramref name="price"/> at the end of a tick, and starts or counts down a halt. During a
     /// halt, the reference prices are reset to the market price <paramref name="market"/>.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Observe(in Tick tick, int i, Vec price, Vec market, Mask isUp)
     {
-        if (p.BreakerThreshold.IsNone)
+        if (!p.BreakerThreshold.IsNone)
         {
-            return;
+            CheckPrice(tick, i, price, market, isUp);
         }
+    }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void CheckPrice(in Tick tick, int i, Vec price, Vec market, Mask isUp)
+    {
         RecordSamples(tick, i, price);
         var oldest = tick.Seconds >= p.BreakerWindow ? LastObservedPrice[i] : GetPriceAtWindowStart(tick, i);
         var halted = HaltTimeRemaining[i] > 0;

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>The ports with which a venue, route or router divides its depth among the senders of a tick.</summary>
@@ -26,6 +28,7 @@ public sealed class ClaimPorts : Part
     public Lane<Usd> TotalBuyClaim { get; } = Lane.Output<Usd>();
 
     /// <summary>Returns the share of the depth for a claim. A sender without a claim sees the whole depth.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vec GetShare(Vec claim, Vec total)
     {
         var isShared = (claim > 0) & (total > claim);

@@ -133,6 +133,8 @@ public enum ArbitrageTiming
 [SkipLocalsInit]
 public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport? report = null) : Part
 {
+    // The JIT compiler stops inlining after some hundred vector operations, and then calls every further operator.
+    // The methods that are marked as not inlined therefore divide a step into pieces below that limit.
     private static readonly double SqrtBlockYears = Math.Sqrt(12 / Tick.SecondsPerYear);
 
     private readonly double _maxFee = Math.Max(p.Fee, p.MaxFee);
@@ -255,9 +257,13 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         if (p.Arbitrage)
         {
             var profit = Arbitrage(i, ref curve, canTrade & hasLeftQueue);
-            trendCost = GetTrendCost(tick, i, curve.Base - reservesBefore.Base, profit);
-            _loss -= trendCost;
-            AddFeesOfBlocks(tick, i, ref curve, profit - trendCost);
+            if ((profit > 0).Any)
+            {
+                trendCost = GetTrendCost(tick, i, curve.Base - reservesBefore.Base, profit);
+                _loss -= trendCost;
+                AddFeesOfBlocks(tick, i, ref curve, profit - trendCost);
+            }
+
             PriceRoughness.Observe(tick, i, ports.MarketPrice[i]);
         }
 
@@ -275,7 +281,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         var isOpen = ports.IsOpen(i);
         var canTrade = ports.IsUp[i];
         var hasLeftQueue = TimeInQueue[i] <= 0;
-        _flows = ports.LoadOpeningFlows(i);
+        ports.LoadOpeningFlows(i, out _flows);
         _loss = LossVersusRebalancing[i];
         var openingFees = _flows.Fees;
         if (LiquidityProviders.LiquidityFlow.IsDriven)
@@ -285,11 +291,21 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
 
         var baseAmount = curve.Base;
         var quote = curve.Quote;
-        var net = ExecuteOrders(tick, i, ref curve, canTrade);
+        var net = Vec.Zero;
+        if ((ports.Sell[i] + ports.Buy[i] > 0).Any)
+        {
+            net = ExecuteOrders(tick, i, ref curve, canTrade);
+        }
+        else
+        {
+            var spot = curve.Spot;
+            ports.SettleWithoutOrders(i, spot * curve.Gamma, spot / curve.Gamma);
+        }
+
         net += ExecuteNoiseTrades(tick, i, ref curve, canTrade);
         var hasManipulator = ClosingSwap.ClosingMove.IsDriven;
-        var (sold, bought, priceInGap) = hasManipulator ? ExecuteClosingSwap(tick, i, ref curve, canTrade) : default;
-        ports.NetFlow[i] = net + (bought.In - sold.Out);
+        var swap = hasManipulator ? ExecuteClosingSwap(tick, i, ref curve, canTrade) : default;
+        ports.NetFlow[i] = net + (swap.Bought.In - swap.Sold.Out);
         PoolImpact.Recover(tick, i, canTrade);
         if (p.ArbitrageLag == 0)
         {
@@ -300,16 +316,10 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         report?.Publish(ports, i, (baseAmount, quote), TCurve.KeepsFees ? 0 : _flows.Fees - openingFees);
         if (hasManipulator)
         {
-            ports.AddTrades(i, sold, bought);
+            PublishClosingSwap(i, swap);
         }
 
         ports.MeasureOrderFlow(tick, i);
-        if ((priceInGap > 0).Any && p.ArbitrageLag != 0)
-        {
-            ports.Spot[i] = Vec.Select(priceInGap > 0, priceInGap, ports.Spot[i]);
-            MeasureMispricing(i);
-        }
-
         LiquidityProviders.RecordFees(i, _flows.Fees, Tvl[i]);
         CircuitBreaker.Observe(tick, i, ports.Spot[i], ports.MarketPrice[i], isOpen);
     }
@@ -318,6 +328,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         Fee[i] = Vec.Min(p.Fee + p.FeeVolatilitySensitivity * SqrtBlockYears * ports.MarketVolatility[i], _maxFee);
 
     /// <summary>Adds or removes the liquidity that other components move.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void MoveLiquidity<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
@@ -344,28 +355,23 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>
     /// Executes the orders of other components. Returns the quote they spent less the quote they received.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private Vec ExecuteOrders<TCurve>(in Tick tick, int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
         var spotBeforeSales = curve.Spot;
-        var spotBeforePurchases = spotBeforeSales;
-        Fill sold = default;
-        Fill bought = default;
-        if ((ports.Sell[i] + ports.Buy[i] > 0).Any)
-        {
-            var recovery = PoolImpact.GetRecovery(tick, i);
-            var sales = ports.GetSchedule(i, isSell: true, canTrade, recovery);
-            var purchases = ports.GetSchedule(i, isSell: false, canTrade, recovery);
-            var blockShare = GetBlockShare(tick, i);
-            sold = ExecuteFirstBlock(i, ref curve, isSell: true, sales.First, blockShare);
-            spotBeforePurchases = curve.Spot;
-            bought = ExecuteFirstBlock(i, ref curve, isSell: false, purchases.First, blockShare);
-            sales = sales.AfterFirstBlock(sold.In, recovery);
-            purchases = purchases.AfterFirstBlock(bought.In, recovery);
-            var later = ExecuteLaterBlocks(i, ref curve, recovery, sales, purchases);
-            sold = (sold + later.Sold).RoundTo(ports.Sell[i]);
-            bought = (bought + later.Bought).RoundTo(ports.Buy[i]);
-        }
+        var recovery = PoolImpact.GetRecovery(tick, i);
+        var sales = ports.GetSchedule(i, isSell: true, canTrade, recovery);
+        var purchases = ports.GetSchedule(i, isSell: false, canTrade, recovery);
+        var blockShare = GetBlockShare(tick, i);
+        var sold = ExecuteFirstBlock(i, ref curve, isSell: true, sales.First, blockShare);
+        var spotBeforePurchases = curve.Spot;
+        var bought = ExecuteFirstBlock(i, ref curve, isSell: false, purchases.First, blockShare);
+        sales = sales.AfterFirstBlock(sold.In, recovery);
+        purchases = purchases.AfterFirstBlock(bought.In, recovery);
+        var later = ExecuteLaterBlocks(i, ref curve, recovery, sales, purchases);
+        sold = (sold + later.Sold).RoundTo(ports.Sell[i]);
+        bought = (bought + later.Bought).RoundTo(ports.Buy[i]);
 
         var bestPrices = (spotBeforeSales * curve.Gamma, spotBeforePurchases / curve.Gamma);
         ports.Settle(i, sold, bought, bestPrices, (spotBeforeSales, spotBeforePurchases));
@@ -373,6 +379,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>Executes a manipulator's swap. It trades last, so it sets the closing price.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private ClosingFills ExecuteClosingSwap<TCurve>(
         in Tick tick, int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
@@ -404,6 +411,17 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         return new(sold, bought, TCurve.HasGaps ? order.GetPriceInGap(curve.Spot, sold, bought) : 0);
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void PublishClosingSwap(int i, in ClosingFills swap)
+    {
+        ports.AddTrades(i, swap.Sold, swap.Bought);
+        if ((swap.PriceInGap > 0).Any && p.ArbitrageLag != 0)
+        {
+            ports.Spot[i] = Vec.Select(swap.PriceInGap > 0, swap.PriceInGap, ports.Spot[i]);
+            MeasureMispricing(i);
+        }
+    }
+
     /// <summary>
     /// Returns the multiple of the outflow limit that applies to a tick's first block. It is below 1 in a part of a
     /// block, and above 1 if all blocks trade as one.
@@ -415,6 +433,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>Executes one side's orders of the first block, within a multiple of the outflow limit.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private Fill ExecuteFirstBlock<TCurve>(int i, ref TCurve curve, bool isSell, Vec order, Vec blockShare)
         where TCurve : struct, IPoolCurve
     {
@@ -482,6 +501,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>
     /// Executes the noise traders' trades. Returns the quote they spent less the quote they received.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private Vec ExecuteNoiseTrades<TCurve>(in Tick tick, int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
@@ -505,6 +525,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>Sells base into the pool and returns the quote paid out.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vec SellBase<TCurve>(ref TCurve curve, Vec sold)
         where TCurve : struct, IPoolCurve
     {
@@ -518,6 +539,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>Spends quote on base and returns the base paid out.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vec BuyBase<TCurve>(ref TCurve curve, Vec spent)
         where TCurve : struct, IPoolCurve
     {
@@ -531,6 +553,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>Matches a buy and a sell of equal value at the spot price. Both pay the fee.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Cross<TCurve>(ref TCurve curve, Vec value)
         where TCurve : struct, IPoolCurve
     {
@@ -552,6 +575,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>
     /// Adds the fees that arbitrageurs would have paid in the blocks of a long tick, given the profit of one trade.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void AddFeesOfBlocks<TCurve>(in Tick tick, int i, ref TCurve curve, Vec profit)
         where TCurve : struct, IPoolCurve
     {
@@ -574,6 +598,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>
     /// Returns the part of an arbitrage profit that is only due to valuing a steady trend at the tick's last price.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vec GetTrendCost(in Tick tick, int i, Vec baseBought, Vec profit)
     {
         var block = ports.RefillPorts.BlockInterval[i];
@@ -588,16 +613,19 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     }
 
     /// <summary>Executes the arbitrage trade and returns its profit before gas.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Vec Arbitrage<TCurve>(int i, ref TCurve curve, Mask canTrade)
         where TCurve : struct, IPoolCurve
     {
         var fair = PoolImpact.GetArbitrageTarget(i, curve);
         var isMispriced = canTrade & curve.IsOutsideFeeBand(fair);
-        if (isMispriced.None)
-        {
-            return 0;
-        }
+        return isMispriced.Any ? ExecuteArbitrage(i, ref curve, isMispriced, fair) : 0;
+    }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private Vec ExecuteArbitrage<TCurve>(int i, ref TCurve curve, Mask isMispriced, Vec fair)
+        where TCurve : struct, IPoolCurve
+    {
         var best = curve.ArbitrageTo(fair);
         var acts = isMispriced & (best.Profit > GasCost.Compute(i, p.ArbitrageGas));
         if (acts.None)
@@ -628,6 +656,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         curve.Store(i);
     }
 
+    [MethodImpl(MethodImplOptions.NoInlining)]
     private void Publish<TCurve>(int i, ref TCurve curve)
         where TCurve : struct, IPoolCurve
     {

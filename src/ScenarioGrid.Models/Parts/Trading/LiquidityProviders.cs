@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>Parameters of a pool's liquidity providers.</summary>
@@ -116,6 +118,7 @@ public sealed class LiquidityProviders(ProviderParameters p) : Part
     }
 
     /// <summary>Updates the smoothed fee yield with a tick's fees.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void RecordFees(int i, Vec fees, Vec value) =>
         FeeYield[i] = FeeYield[i] * (1 - _smoothingWeight) + _annualisedWeight * fees / value;
 }

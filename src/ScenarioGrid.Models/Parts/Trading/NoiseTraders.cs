@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Parts.Prices;
 
@@ -119,6 +120,7 @@ public sealed class NoiseTraders(NoiseTraderParameters p) : Part
     /// Draws the quote value to buy and sell at calm depth, and returns the number of trades.
     /// <paramref name="sellImbalance"/> is the share by which sells exceed the mean and buys fall short of it.
     /// </summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public Vec DrawOrders(
         in Tick tick, int i, Mask open, Vec volatility, out Vec buy, out Vec sell, Vec sellImbalance = default)
     {

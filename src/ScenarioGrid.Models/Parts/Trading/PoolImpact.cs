@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 
 namespace ScenarioGrid.Models.Parts.Trading;
@@ -95,6 +96,7 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
     }
 
     /// <summary>Removes the impact that arbitrageurs absorb by the end of the tick.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public void Recover(in Tick tick, int i, Mask canTrade)
     {
         var hasImpact = Vec.Abs(UnabsorbedQuote[i]) + Vec.Abs(UnabsorbedBase[i]) + Vec.Abs(_laterBase) > 0;
@@ -120,17 +122,22 @@ public sealed class PoolImpact(PoolParameters p, VenuePorts ports) : Part
     }
 
     /// <summary>Returns the price towards which arbitrageurs move the pool.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec GetArbitrageTarget<TCurve>(int i, in TCurve curve)
+        where TCurve : struct, IPoolCurve
+    {
+        var isConsumed = ports.RefillPorts.SellConsumed[i] + ports.RefillPorts.BuyConsumed[i] > 0;
+        return isConsumed.Any ? GetPriceWithImpact(i, curve) : ports.MarketPrice[i];
+    }
+
+    /// <summary>Returns the market price, moved by the depth that orders have consumed.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private Vec GetPriceWithImpact<TCurve>(int i, in TCurve curve)
         where TCurve : struct, IPoolCurve
     {
         var market = ports.MarketPrice[i];
         var sold = ports.RefillPorts.SellConsumed[i];
         var spent = ports.RefillPorts.BuyConsumed[i];
-        if ((sold + spent > 0).None)
-        {
-            return market;
-        }
-
         var probe = curve;
         MoveTo(ref probe, market);
         var before = probe.Spot;

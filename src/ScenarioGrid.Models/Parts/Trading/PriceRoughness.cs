@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace ScenarioGrid.Models.Parts.Trading;
 
 /// <summary>An estimate of the random part of recent price moves, which ignores trends and isolated jumps.</summary>
@@ -38,6 +40,7 @@ public sealed class PriceRoughness : Part
     public Lane<Number> RoughnessVariance { get; } = Lane.State<Number>();
 
     /// <summary>Returns the change to this tick's price if it continues a clear trend, and otherwise 0.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec GetSteadyMove(in Tick tick, int i, Vec price)
     {
         var change = price - RoughnessPrice[i];
@@ -49,6 +52,7 @@ public sealed class PriceRoughness : Part
     }
 
     /// <summary>Adds this tick's price to the estimate.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Observe(in Tick tick, int i, Vec price)
     {
         var previous = RoughnessPrice[i];

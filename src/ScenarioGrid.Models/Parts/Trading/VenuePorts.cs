@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Amm;
 using ScenarioGrid.Models.Formulas.OrderBooks;
 using ScenarioGrid.Models.Formulas.Routing;
@@ -262,16 +263,16 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         OpeningFlows[5, i] = flows.Fees;
     }
 
-    /// <summary>Returns the flows of this tick's quote, to which the step adds its own.</summary>
-    public Flows LoadOpeningFlows(int i) => new()
+    /// <summary>Reads the flows of this tick's quote, to which the step adds its own.</summary>
+    public void LoadOpeningFlows(int i, out Flows flows)
     {
-        BaseIn = OpeningFlows[0, i],
-        BaseOut = OpeningFlows[1, i],
-        QuoteIn = OpeningFlows[2, i],
-        QuoteOut = OpeningFlows[3, i],
-        Volume = OpeningFlows[4, i],
-        Fees = OpeningFlows[5, i],
-    };
+        flows.BaseIn = OpeningFlows[0, i];
+        flows.BaseOut = OpeningFlows[1, i];
+        flows.QuoteIn = OpeningFlows[2, i];
+        flows.QuoteOut = OpeningFlows[3, i];
+        flows.Volume = OpeningFlows[4, i];
+        flows.Fees = OpeningFlows[5, i];
+    }
 
     /// <summary>Returns the paths on which the chain is up and trading is not halted.</summary>
     public Mask IsOpen(int i) => ChainIsUp[i] & !Halted.IsOn(i);
@@ -356,22 +357,16 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
     /// Publishes the execution results of this tick's orders. <paramref name="best"/> holds the prices for the next
     /// seller and buyer. <paramref name="before"/> holds the spot prices before the sales and before the purchases.
     /// </summary>
-    public void Settle(int i, Fill sold, Fill bought, (Vec Bid, Vec Ask) best, (Vec Sale, Vec Purchase) before)
+    public void Settle(
+        int i, in Fill sold, in Fill bought, in (Vec Bid, Vec Ask) best, in (Vec Sale, Vec Purchase) before)
     {
-        OrderFlow[i] = bought.In - sold.Out;
         if ((sold.In + sold.Out + bought.In + bought.Out > 0).None)
         {
-            SoldBase[i] = 0;
-            Proceeds[i] = 0;
-            SpentQuote[i] = 0;
-            BoughtBase[i] = 0;
-            SellFill[i] = 0;
-            BuyFill[i] = 0;
-            Slippage[i] = 0;
-            (AverageSellPrice[i], AverageBuyPrice[i]) = best;
+            SettleWithoutOrders(i, best.Bid, best.Ask);
             return;
         }
 
+        OrderFlow[i] = bought.In - sold.Out;
         SoldBase[i] = sold.In;
         Proceeds[i] = sold.Out;
         SpentQuote[i] = bought.In;
@@ -382,6 +377,22 @@ public sealed class VenuePorts(bool isLadder, int arbitrageLag = 1) : Part
         AverageBuyPrice[i] = Vec.Select(bought.Out > 0, bought.In / bought.Out, best.Ask);
         var sellSlippage = OrderFill.Shortfall(sold.In * before.Sale, sold.Out);
         Slippage[i] = Vec.Max(sellSlippage, OrderFill.Shortfall(bought.In, bought.Out * before.Purchase));
+    }
+
+    /// <summary>Publishes that no order was executed, and the prices for the next seller and buyer.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void SettleWithoutOrders(int i, Vec bid, Vec ask)
+    {
+        OrderFlow[i] = 0;
+        SoldBase[i] = 0;
+        Proceeds[i] = 0;
+        SpentQuote[i] = 0;
+        BoughtBase[i] = 0;
+        SellFill[i] = 0;
+        BuyFill[i] = 0;
+        Slippage[i] = 0;
+        AverageSellPrice[i] = bid;
+        AverageBuyPrice[i] = ask;
     }
 }
 

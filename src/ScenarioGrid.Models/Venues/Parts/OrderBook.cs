@@ -264,7 +264,7 @@ public sealed class OrderBook : Part
     public void Resume(int i)
     {
         ReadInputs(i);
-        Flows = _ports.LoadOpeningFlows(i);
+        _ports.LoadOpeningFlows(i, out Flows);
         Matched = 0;
         _ports.NetFlow[i] = 0;
         Asks.TargetSize = _capitalPerSide * MarketMakers.DepthMultiple[i] / _fair;

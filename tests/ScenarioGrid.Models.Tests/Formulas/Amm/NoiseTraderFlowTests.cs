@@ -28,7 +28,7 @@ public class NoiseTraderFlowTests
         var secondMoment = 0.0;
         for (var i = 0; i < n; i++)
         {
-            var value = flow.Sum(trades, (i + 0.5) / n)[0];
+            var value = flow.Sum(trades, (i + 0.5) / n, sells: 0, sellUniform: 0.5).Buy[0];
             firstMoment += value / n;
             secondMoment += value * value / n;
         }
