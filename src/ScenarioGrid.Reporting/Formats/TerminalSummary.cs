@@ -41,8 +41,10 @@ public sealed class TerminalSummary(ReportData data)
     /// <summary>Returns the first screen. It counts whatever it leaves out.</summary>
     public StoredScreen CreateSummary()
     {
-        var lines = Budgets.SelectMany(Vary).Select(LayOut).FirstOrDefault(screen => screen.Count < Height)
-            ?? LayOut(Vary(Budgets[^1]).Last());
+        // The advice comes last, so the rows about the grid give way before the screen is cut off.
+        var budgets = Budgets.SelectMany(Vary).ToList();
+        budgets.AddRange([budgets[^1] with { Grid = 1 }, budgets[^1] with { Grid = 0 }]);
+        var lines = budgets.Select(LayOut).FirstOrDefault(screen => screen.Count < Height) ?? LayOut(budgets[^1]);
         return new StoredScreen([.. lines.Take(Height - 1).Select(ScreenPart.From)])
         {
             DetailsLabel = lines.Count < Height ? "Details" : "Continued in",

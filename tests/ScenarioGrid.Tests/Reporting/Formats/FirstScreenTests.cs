@@ -126,6 +126,18 @@ public class FirstScreenTests(ITestOutputHelper output)
         Assert.Equal(FindingTopic.Open, Assert.Single(summary.Find("no-configuration-passes")).Topic);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("  - bridge.stolen.p50 in theft < 50M USD\n  - bridge.delay.mean in busy-day < 12h\n")]
+    public async Task A_crowded_screen_keeps_the_region_and_the_line_to_paste(string furtherLimits)
+    {
+        var screen = (await RunAsync(TestCampaigns.ReadCase("summary/crowded-grid") + furtherLimits)).Print();
+
+        Assert.Contains("Within limits", screen);
+        Assert.Contains("- bridge.annualLoss <", screen);
+        Assert.DoesNotContain("Continued in", screen);
+    }
+
     [Fact]
     public void Replayed_transfers_are_an_assumption_in_the_terminal()
     {
