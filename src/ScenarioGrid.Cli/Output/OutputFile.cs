@@ -55,6 +55,10 @@ internal sealed class OutputFile
         {
             WriteInPlace(write);
         }
+        else if (Path.GetDirectoryName(Name) is { Length: > 0 } folder && !Directory.Exists(folder))
+        {
+            throw new DirectoryNotFoundException($"the folder {folder} does not exist; create it first");
+        }
         else
         {
             var isLink = new FileInfo(Name).LinkTarget is not null;

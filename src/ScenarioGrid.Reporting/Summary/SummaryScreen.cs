@@ -205,10 +205,15 @@ public sealed class SummaryScreen(RunSummary summary)
                 .Select(Describe).OrderBy(item => item.Verdict == Verdict.Pass).ToList();
             var missing = summary.Checks.Count - items.Count;
             var reason = summary.Reported?.Configuration.Reason ?? summary.Reason;
-            var cause = reason.GetStatus() == RunStatus.Fail ? ", because a limit fails" : "";
+            var fate = reason switch
+            {
+                StatusReason.Unfinished => "pending",
+                _ when reason.GetStatus() == RunStatus.Fail => "skipped, because a limit fails",
+                _ => "skipped",
+            };
             var allPass = missing == 0 && items.TrueForAll(item => item.Verdict == Verdict.Pass);
             var label = reason == StatusReason.Checked && allPass ? "Also passes" : "Checks";
-            return new LabelledRow(label, missing == 0 ? items : [.. items, $"{missing} skipped{cause}"]);
+            return new LabelledRow(label, missing == 0 ? items : [.. items, $"{missing} {fate}"]);
         }
     }
 

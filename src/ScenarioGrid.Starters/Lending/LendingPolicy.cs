@@ -22,7 +22,8 @@ public sealed record LendingPolicy
         var number = text.EndsWith("USD", StringComparison.Ordinal) ? text[..^"USD".Length].TrimEnd() : text;
         return Amount.Parse(number) is { } dollars and > 0 and <= BookSetting.MaxCapValue
             ? dollars
-            : throw new FormatException($"{Diagnostic.Quote(text)} must be a positive amount in USD, such as 3M");
+            : throw new FormatException(FormattableString.Invariant(
+                $"{Diagnostic.Quote(text)} must be above 0 and at most {BookSetting.MaxCapValue:N0} USD, such as 3M"));
     }
 
     /// <summary>Parses entries of the form ASSET=AMOUNT.</summary>

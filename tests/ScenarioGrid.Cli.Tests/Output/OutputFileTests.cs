@@ -131,6 +131,15 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
         Assert.True(File.Exists(neighbour));
     }
 
+    [Fact]
+    public async Task An_export_into_a_missing_folder_names_the_folder()
+    {
+        var ended = await RunAsync("export RUN --out", Path.Combine(_folder["absent"], "cells.csv"));
+
+        Assert.Contains($"{_folder["absent"]} does not exist", ended.Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_folder["absent"]));
+    }
+
     [SkippableFact]
     public async Task An_export_is_written_into_a_pipe()
     {

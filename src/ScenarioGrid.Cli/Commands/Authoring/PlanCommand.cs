@@ -36,9 +36,9 @@ internal static class PlanCommand
         CommonOptions.AddTo(command, workers, output, noColor);
         command.SetAction(async (parsed, stop) =>
         {
+            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers), RunForecast.MaxWorkers);
             var campaign = await input.ReadAsync(parsed, stop);
             input.SuggestEnoughPaths(parsed, campaign);
-            var workerCount = CommonOptions.CheckWorkers(parsed.GetValue(workers), RunForecast.MaxWorkers);
             var plan = new ScenarioPlan(campaign);
             var terminal = new Terminal(parsed.GetValue(noColor));
             var cost = terminal.ShowWhile("timing a sample of configurations", () => RunForecast.Measure(campaign));

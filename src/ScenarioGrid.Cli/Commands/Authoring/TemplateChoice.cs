@@ -58,7 +58,8 @@ internal static class TemplateChoice
         var hint = similar is null
             ? Suggestion.Text(name, ExampleCampaigns.Names)
             : $" (did you mean '{similar.Name}'?)";
-        return $"{problem}{hint}; the templates are {string.Join(", ", Template.All.Select(each => each.Name))}";
+        var templates = string.Join(", ", Template.All.Select(each => each.Name));
+        return $"{problem}{hint}; besides the examples, the templates are {templates}";
     }
 
     private static string GetFirstWord(string name) => name.Split('-', ' ')[0].ToLowerInvariant();

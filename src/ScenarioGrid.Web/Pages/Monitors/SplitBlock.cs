@@ -10,7 +10,7 @@ namespace ScenarioGrid.Web.Pages.Monitors;
 public static class SplitBlock
 {
     private const string Scope = "Each sale is one liquidation in a calm market, within one block and without gas. "
-        + "The rest of it is beyond the router's slippageLimit or capacity, or the venues' depth. A random or "
+        + "What is left unsold is beyond the router's slippageLimit or capacity, or the venues' depth. A random or "
         + "rotating policy shows one of its choices.";
 
     /// <summary>Asks for the split if an instance is a router, or if the user gave a size.</summary>
@@ -46,6 +46,7 @@ public static class SplitBlock
         TextValue[][] rows =
         [
             .. legs, CreateRow("sold at once", sale => Figures.FormatDollars(sale.Sold)),
+            CreateRow("left unsold", sale => Figures.FormatDollars(Math.Max(0, Math.Round(sale.Size - sale.Sold)))),
             CreateRow("cost, with fees", sale => Figures.FormatDollars(sale.Cost)), CreateRow("slippage", FormatShare),
         ];
         var table = TextTable.FromValues(["sale", .. split.Sales.Select(s => Figures.FormatDollars(s.Size))], rows);
