@@ -40,7 +40,7 @@ public class NoiseTraderFlowTests
 
     [Fact]
     public void Zero_trades_have_zero_value() => Assert.Equal(
-        0, new NoiseTraderFlow(reserveQuote: 5e7, median: 1000, value: 1e6).Sum(0.0, 0.5)[0]);
+        0, new NoiseTraderFlow(reserveQuote: 5e7, median: 1000, value: 1e6).Sum(0.0, 0.5, 0.0, 0.5).Buy[0]);
 
     [Fact]
     public void Zero_volume_turns_the_flow_off() => Assert.True(new NoiseTraderFlow(5e7, 1000, 0).IsOff);
