@@ -56,7 +56,7 @@ mount_small_disk "$work/small" 1
 check "a full disk rejects writes" not eval 'head -c 2M /dev/zero >"$work/small/file" 2>/dev/null'
 spawn sleeper "$work/sleeper.log" sleep 60
 signal STOP sleeper
-check "SIGSTOP suspends a process" grep -q '^State:.T' "/proc/${pid_of[sleeper]}/status"
+check "SIGSTOP suspends a process" wait_until 5 grep -q '^State:.T' "/proc/${pid_of[sleeper]}/status"
 kill_all
 net_down
 namespaces=()
