@@ -90,7 +90,18 @@ internal sealed class SweptLine
     private bool HasRoomBeyond(ConfigurationSummary inner, ConfigurationSummary edge, double bound)
     {
         var steps = (bound - GetValue(edge)) / (GetValue(edge) - GetValue(inner));
-        return HasRoom(inner, edge, 1, 1 + Math.Min(steps, MaxSteps));
+        return Enumerable.Range(0, _limits.Count).All(limit => CanFollowTrend(edge, limit))
+            && HasRoom(inner, edge, 1, 1 + Math.Min(steps, MaxSteps));
+    }
+
+    /// <summary>Returns true if the edge meets a limit, or comes closer to it than the rest of the line.</summary>
+    /// <remarks>A bound shows no trend. It can look better only because its stress cases were skipped.</remarks>
+    private bool CanFollowTrend(ConfigurationSummary edge, int limit)
+    {
+        var reading = edge.Limits[limit];
+        var complete = _line.Select(other => other.Limits[limit]).Where(other => !other.IsPartial);
+        return !(reading.Headroom < 0)
+            || (!reading.IsPartial && !complete.Any(other => other.Headroom > reading.Headroom));
     }
 
     private double GetValue(ConfigurationSummary configuration) => configuration.Settings[_axis];
