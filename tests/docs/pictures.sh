@@ -24,7 +24,7 @@ done
 # save URL HEIGHT FILE
 save() { node "$root/tests/docs/screenshot.mjs" "$1" "$2" "$root/docs/$3"; }
 
-save "file://$runs/balance/report.html" 1060 first-screen.png
+save "file://$runs/balance/report.html" 1144 first-screen.png
 
 mkfifo "$temporary/output"
 "$root/scenariogrid" ui --runs "$runs" --state "$temporary/state" --port 0 >"$temporary/output" 2>&1 &
