@@ -22,7 +22,12 @@ public sealed record StoredScreen(IReadOnlyList<ScreenPart> Parts)
     internal static JsonTypeInfo<StoredScreen> Json => ScreenJson.Default.StoredScreen;
 
     /// <summary>Returns the label that precedes a paragraph, with the spaces that align it.</summary>
-    public static StyledText CreateLabel(string text) => StyledText.Faint($"{JoinLines(text)} ".PadRight(LabelWidth));
+    /// <remarks>A label that overflows its column ends in a colon, so that it does not run into the text.</remarks>
+    public static StyledText CreateLabel(string text)
+    {
+        var label = JoinLines(text);
+        return StyledText.Faint(label.Length < LabelWidth ? label.PadRight(LabelWidth) : $"{label}: ");
+    }
 
     /// <summary>Returns the lines.</summary>
     /// <param name="run">The id of the run.</param>

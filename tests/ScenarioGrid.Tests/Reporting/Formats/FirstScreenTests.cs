@@ -147,6 +147,17 @@ public class FirstScreenTests(ITestOutputHelper output)
         Assert.Contains("one history", CampaignRuns.RunAllCells(campaign).Print());
     }
 
+    [Theory]
+    [InlineData("calm", "Case calm      ETH")]
+    [InlineData("ordinary-month", "Case ordinary-month: ETH")]
+    public async Task The_name_of_a_case_stands_apart_from_its_stress(string name, string expected)
+    {
+        var outcome = await RunAsync(Crash.Replace(
+            "scenario:", $"scenario:\n  cases: {{ {name}: [crash], quiet: [] }}", StringComparison.Ordinal));
+
+        Assert.Contains(expected, outcome.Print());
+    }
+
     private RunOutcome SimulateBriefly(string example)
     {
         var campaign = CampaignLoader.Load(
