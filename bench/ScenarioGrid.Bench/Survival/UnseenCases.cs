@@ -24,7 +24,11 @@ internal static class UnseenCases
         }
 
         var inputs = UncertainInput.FindUnswept(campaign).ToList();
-        Axis[] axes = [.. inputs.Select(input => input.Axis with { ListedLevels = [input.StressedValue] })];
+        var axes = inputs.ConvertAll(input => input.Axis with
+        {
+            ListedLevels = [input.StressedValue],
+            LevelLabels = [input.Axis.FormatValue(input.StressedValue)],
+        });
         var worst = new StressCase("all inputs stressed", [.. inputs.Select(input => input.StressedValue)]);
         var cases = new StressCaseSet(axes, [.. inputs.Select(input => input.BaseValue)], [worst]);
         var stressed = campaign with { StressCases = cases };
