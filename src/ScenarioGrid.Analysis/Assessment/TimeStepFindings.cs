@@ -19,7 +19,9 @@ internal static class TimeStepFindings
         var severity = reason.IsUndecided() ? FindingSeverity.Error : FindingSeverity.Warning;
         foreach (var result in check.Cases)
         {
-            foreach (var finding in Describe(campaign, result, severity))
+            var meetsLimits = check.Cases.Where(other => other.Cell == result.Cell)
+                .All(other => other.Limits.All(limit => limit.Verdict == Verdict.Pass));
+            foreach (var finding in Describe(campaign, result, meetsLimits, severity))
             {
                 yield return Locate(finding, result, check.Tick);
             }
@@ -44,7 +46,7 @@ internal static class TimeStepFindings
             yield return new Finding(FindingCode.TimeStepNotChecked, severity);
         }
 
-        foreach (var limit in tactic.Case.Limits.Where(limit => limit.FineVerdict != limit.Verdict))
+        foreach (var limit in tactic.Case.Limits.Where(limit => !limit.Confirms()))
         {
             yield return new Finding(FindingCode.TimeStepChangesTactic, severity) { Subject = tactic.Attack }
                 .With("value", limit.Value)
@@ -52,14 +54,14 @@ internal static class TimeStepFindings
         }
     }
 
-    private static IEnumerable<Finding> Describe(Campaign campaign, CheckedCase result, FindingSeverity severity)
+    private static IEnumerable<Finding> Describe(
+        Campaign campaign, CheckedCase result, bool meetsLimits, FindingSeverity severity)
     {
         if (result.Error is not null)
         {
             yield return new Finding(FindingCode.TimeStepNotChecked, severity);
         }
 
-        var failsOnBothGrids = result.Limits.Any(l => l is { Verdict: Verdict.Fail, FineVerdict: Verdict.Fail });
         foreach (var (limit, comparison) in campaign.Limits.Zip(result.Limits))
         {
             if (comparison.FineVerdict != comparison.Verdict)
@@ -69,12 +71,9 @@ internal static class TimeStepFindings
                     .With("value", comparison.Value)
                     .With("fineValue", comparison.FineValue);
             }
-            else if (comparison.IsUnresolved && !failsOnBothGrids)
+            else if (comparison.IsUnresolved && meetsLimits)
             {
-                yield return new Finding(FindingCode.TimeStepUnresolved, FindingSeverity.Warning)
-                {
-                    Subject = limit.Text,
-                };
+                yield return new Finding(FindingCode.TimeStepUnresolved, severity) { Subject = limit.Text };
             }
         }
     }

@@ -11,4 +11,8 @@ namespace ScenarioGrid.Analysis.Convergence;
 /// True if the limit passes, and the paths show a change that would violate it but is not statistically significant.
 /// </param>
 public sealed record LimitComparison(
-    double Value, Verdict Verdict, double FineValue, Verdict FineVerdict, bool IsUnresolved);
+    double Value, Verdict Verdict, double FineValue, Verdict FineVerdict, bool IsUnresolved)
+{
+    /// <summary>Returns true if the finer grid neither changes the verdict nor leaves a doubt about it.</summary>
+    internal bool Confirms() => FineVerdict == Verdict && !IsUnresolved;
+}

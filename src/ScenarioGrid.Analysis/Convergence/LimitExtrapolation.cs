@@ -95,7 +95,8 @@ internal sealed class LimitExtrapolation
         var direct = _statistic.Evaluate(_fine);
 
         // The sample lacks the run's allowance for unobserved losses, so only a percentile can stand alone.
-        return _limit.GetToleratedShare() > 0 && extrapolated.FineVerdict == Verdict.Undecided
+        var isInDoubt = extrapolated.FineVerdict == Verdict.Undecided || extrapolated.IsUnresolved;
+        return _limit.GetToleratedShare() > 0 && isInDoubt
             ? new LimitComparison(_run.Value, extrapolated.Verdict, direct.Value, Evaluate(direct).Verdict, false)
             : extrapolated;
     }

@@ -74,7 +74,7 @@ internal sealed class TimeStepCases
 
     private static CaseCheck Judge(RequiredCase required, CheckedCase comparison)
     {
-        var holds = comparison.Error is null && comparison.Limits.All(limit => limit.FineVerdict == limit.Verdict);
+        var holds = comparison.Error is null && comparison.Limits.All(limit => limit.Confirms());
         return new CaseCheck(required.Id, Check, holds ? CaseOutcome.Holds : CaseOutcome.Undecided);
     }
 

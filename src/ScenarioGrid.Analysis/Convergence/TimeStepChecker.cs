@@ -127,17 +127,18 @@ internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResul
         };
     }
 
-    /// <summary>Returns true if the finer grid leaves a pass undecided, although it shows no breach.</summary>
+    /// <summary>Returns true if the finer grid does not confirm a pass, although it shows no breach.</summary>
     private static bool IsInDoubt(CheckedCase compared) =>
-        compared.Limits.Any(limit => limit is { Verdict: Verdict.Pass, FineVerdict: Verdict.Undecided })
+        compared.Limits.Any(limit => !limit.Confirms())
         && compared.Limits.All(limit => limit is { Verdict: Verdict.Pass, FineVerdict: not Verdict.Fail });
 
-    /// <summary>Tests a case on the finer grid alone, with enough paths. Returns null if that is too costly.</summary>
+    /// <summary>Tests a case again with more paths. Returns null if the budget allows no more.</summary>
     private static CheckedCase? Refine(Trial trial, int[] measures, ICaseRunner runner)
     {
         var coupled = trial.Coupled;
-        var paths = (long)RefinementFactor * Estimate.CountPaths(trial.Case.Criteria);
-        if (paths * coupled.FineGrid.Count > MaxBudget)
+        var wanted = (long)RefinementFactor * Estimate.CountPaths(trial.Case.Criteria);
+        var paths = Math.Min(wanted, (long)MaxBudget / coupled.FineGrid.Count);
+        if (paths <= coupled.Request.Paths)
         {
             return null;
         }

@@ -131,7 +131,7 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
             new(Open, "A verdict changes at a shorter time step", Quote(finding, "fineValue"), AdviseTick()),
         FindingCode.TimeStepNotChecked => new(Open, "The time step could not be checked"),
         FindingCode.TimeStepUnresolved => new(
-            Warning, $"A shorter time step may breach {finding.Subject}", "The move is within sampling error.",
+            Open, $"A shorter time step may breach {finding.Subject}", "The move is within sampling error.",
             AdviseTick()),
         FindingCode.TimeStepChangesTactic => new(
             Open, $"The best tactic of {finding.Subject} meets the limits only at this tick",

@@ -70,8 +70,8 @@ public static class TimeStepText
         GetWarnings(campaign, assessment).Concat(GetUnresolved(campaign, assessment)).Any()
         || assessment.Findings.Any(finding => finding.Code == FindingCode.TimeStepChangesTactic);
 
-    /// <summary>Returns a warning if a shorter tick may change a verdict, although the check cannot show it.</summary>
-    internal static IEnumerable<Note> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
+    /// <summary>Returns a note if a shorter tick may change a verdict, although the check cannot show it.</summary>
+    private static IEnumerable<Note> GetUnresolved(Campaign campaign, RunAssessment assessment) =>
         assessment.Findings.Where(finding => finding.Code == FindingCode.TimeStepUnresolved).Take(1).Select(finding =>
             new Note(
                 $"At a shorter tick, the paths move towards violating {finding.Subject}, but within sampling error.",
@@ -107,6 +107,11 @@ public static class TimeStepText
         if (HasError(FindingCode.TimeStepChangesVerdict) || HasError(FindingCode.TimeStepChangesTactic))
         {
             return "the verdict of a limit changes at a shorter time step";
+        }
+
+        if (HasError(FindingCode.TimeStepUnresolved))
+        {
+            return "a shorter time step may breach a limit";
         }
 
         return HasError(FindingCode.TimeStepNotChecked) ? "the time step could not be checked" : null;

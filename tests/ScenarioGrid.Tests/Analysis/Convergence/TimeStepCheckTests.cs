@@ -4,6 +4,7 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
@@ -120,6 +121,24 @@ public class TimeStepCheckTests
         Assert.Equal(FindingCode.TimeStepNotChecked, assessment.Findings[0].Code);
     }
 
+    /// <summary>The price is about 2,000 USD. On the finer grid, every nth path gets 1M USD instead.</summary>
+    [Theory]
+    [InlineData(32, RunStatus.Open)] // The mean is 33k USD, which the first 64 paths cannot prove.
+    [InlineData(256, RunStatus.Open)] // The mean is 5.9k USD, which even 512 paths cannot prove.
+    [InlineData(512, RunStatus.Pass)] // The mean is 3.9k USD, although the first 64 paths suggest 18k USD.
+    public void A_rare_breach_on_the_finer_grid_gets_more_paths_and_prevents_a_pass_if_it_remains(
+        int everyNth, RunStatus status)
+    {
+        var rig = new StepRig(Read("limits: [eth.price.mean < 5k USD]", "horizon: 1h, tick: 10m"));
+
+        var evidence = DecisionProcess.CheckTimeStep(rig.Swept, new RareEvents(rig, everyNth));
+
+        var assessment = AssumedChecks.Assess(rig.Swept.With(evidence));
+        Assert.Equal(status, assessment.Status);
+        Assert.Equal(status == RunStatus.Open, TimeStepText.FindReason(assessment) is not null);
+        Assert.Equal(512, rig.Requests.Max(request => request.Block!.FirstPath + request.Paths));
+    }
+
     private static async Task<RunAssessment> AssessAsync(string criteria, string grid = "horizon: 1d, tick: 1d") =>
         (await CampaignRunner.RunAsync(Read(criteria, grid))).Assessment;
 
@@ -132,4 +151,21 @@ public class TimeStepCheckTests
           eth: {kind: gbm-market, volatility: 100 %/yr}, pool: {kind: constant-product-venue, market: eth} } }
         {{criteria}}
         """, BuiltInComponents.Catalog);
+
+    private sealed class RareEvents(StepRig rig, int everyNth) : ICaseRunner
+    {
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
+        {
+            var results = rig.Run(requests);
+            foreach (var (request, result) in requests.Zip(results))
+            {
+                if (request.Block!.Grid!.Count > rig.Swept.Campaign.Ticks && request.Block.FirstPath % everyNth == 0)
+                {
+                    result.PathValues[0][0] = 1e6;
+                }
+            }
+
+            return results;
+        }
+    }
 }
