@@ -163,11 +163,11 @@ internal sealed class LimitExtrapolation
     }
 
     /// <summary>
-    /// Moves the run's estimate. A positive statistic that falls is scaled, so that it reaches 0 when the paths do.
+    /// Moves the run's estimate. A statistic that falls without turning negative is scaled, so that it stops at 0.
     /// </summary>
     private Estimate Move(double change, double coarseValue)
     {
-        var isScaled = change < 0 && coarseValue + change >= 0 && _run.Value > 0;
+        var isScaled = change < 0 && coarseValue + change >= 0 && _run.Value >= 0;
         double Apply(double value) =>
             isScaled && double.IsFinite(value) ? value * ((coarseValue + change) / coarseValue) : value + change;
         return _run with { Value = Apply(_run.Value), Low = Apply(_run.Low), High = Apply(_run.High) };

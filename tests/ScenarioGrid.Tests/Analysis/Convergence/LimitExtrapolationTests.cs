@@ -88,6 +88,20 @@ public class LimitExtrapolationTests
     }
 
     [Theory]
+    [InlineData(0, true)]
+    [InlineData(-100, false)]
+    public void A_floor_of_zero_is_in_doubt_only_if_the_finer_grid_goes_below_it(double fineValue, bool confirms)
+    {
+        var run = StatisticCatalog.Find("mean")!.Evaluate(new Sample(new double[RunPaths]));
+        var values = new PairedValues([100, .. new double[63]], [fineValue, .. new double[63]]);
+        var floor = new LimitSpec(0, "mean", Comparison.GreaterOrEqual, 0, "limit");
+
+        var comparison = new LimitExtrapolation(floor, run, values).Compare();
+
+        Assert.Equal((Verdict.Pass, confirms), (comparison.Verdict, comparison.Confirms()));
+    }
+
+    [Theory]
     [InlineData(1.6, Verdict.Undecided)]
     [InlineData(3, Verdict.Pass)]
     public void An_error_that_both_coupled_simulations_avoid_is_found_by_comparing_with_the_run(
