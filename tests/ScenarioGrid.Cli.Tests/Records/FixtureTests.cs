@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Microsoft.VisualBasic.FileIO;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Plugins;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
@@ -36,6 +37,7 @@ public sealed class FixtureTests : IDisposable
     [InlineData("678b9c86")]
     [InlineData("0.1.0")]
     [InlineData("manifest-3")]
+    [InlineData("78bc46076")]
     public async Task Every_verdict_and_figure_of_a_run_folder_comes_back(string release)
     {
         var expected = Unpack($"{release}/runs");
@@ -55,16 +57,48 @@ public sealed class FixtureTests : IDisposable
         }
     }
 
-    [Fact]
-    public async Task Every_snapshot_and_entry_of_a_state_folder_comes_back() =>
+    [Theory]
+    [InlineData("0.1.0")]
+    [InlineData("manifest-3")]
+    [InlineData("78bc46076")]
+    public void A_stored_report_satisfies_the_schema_of_its_version(string release)
+    {
+        Extract($"{release}/runs");
+        var schema = JsonNode.Parse(File.ReadAllText(Repository.Path("docs/reference/report.schema.json")))!.AsObject();
+
+        var reports = Directory.GetFiles(_folder["runs"], RunLayout.Report, SearchOption.AllDirectories);
+
+        Assert.NotEmpty(reports);
+        Assert.All(reports, path => Assert.Empty(MiniSchema.Validate(schema, JsonNode.Parse(File.ReadAllText(path)))));
+    }
+
+    [Theory]
+    [InlineData("0.1.0")]
+    [InlineData("78bc46076")]
+    public async Task Every_snapshot_and_entry_of_a_state_folder_comes_back(string release) =>
         await CheckAsync(
-            Unpack("0.1.0/state"), arguments => StartAsync([.. arguments, "--state", _folder["runs/.state"]]));
+            Unpack($"{release}/state"), arguments => StartAsync([.. arguments, "--state", _folder["runs/.state"]]));
+
+    [Fact]
+    public async Task A_plug_in_that_was_built_for_a_release_runs_without_a_new_build()
+    {
+        Extract("78bc46076/plugin");
+        var plugin = _folder["plugin/ScenarioGrid.TestPlugin.dll"];
+
+        var ended = await StartAsync(["run", PluginCopy.Campaign, "--plugin", plugin, "-o", "json", .. Runs]);
+
+        var counts = JsonNode.Parse(ended.Expect(ExitCode.Ok).Out)!["counts"]!;
+        Assert.Equal(2, (int)counts["total"]!);
+    }
 
     [SkippableTheory]
     [InlineData("678b9c86/redis")]
     [InlineData("0.1.0/redis")]
     [InlineData("0.1.0/garnet")]
     [InlineData("manifest-3/redis")]
+    [InlineData("78bc46076/redis")]
+    [InlineData("78bc46076/garnet")]
+    [InlineData("garnet-2/garnet")]
     public async Task Every_campaign_snapshot_and_monitor_of_a_store_comes_back(string fixture)
     {
         Skip.If(fixture.EndsWith("redis", StringComparison.Ordinal) && StoreProgram.FindRedis() is null, "needs Redis");
@@ -179,9 +213,14 @@ public sealed class FixtureTests : IDisposable
 
     private JsonObject Unpack(string fixture)
     {
+        Extract(fixture);
+        return JsonNode.Parse(File.ReadAllText(_folder["expected.json"]))!.AsObject();
+    }
+
+    private void Extract(string fixture)
+    {
         using var file = File.OpenRead(Repository.Path($"tests/fixtures/{fixture}.tar.gz"));
         using var archive = new GZipStream(file, CompressionMode.Decompress);
         TarFile.ExtractToDirectory(archive, _folder.Path, overwriteFiles: false);
-        return JsonNode.Parse(File.ReadAllText(_folder["expected.json"]))!.AsObject();
     }
 }
