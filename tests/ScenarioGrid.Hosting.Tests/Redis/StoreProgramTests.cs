@@ -84,6 +84,46 @@ public class StoreProgramTests
         }
     }
 
+    [Fact]
+    [Trait("Run", "Nightly")]
+    public async Task The_folder_does_not_grow_with_rewrites_and_a_kill_in_a_checkpoint_loses_nothing()
+    {
+        const int Megabyte = 1 << 20;
+        var server = new RedisServer(redis: false);
+        await server.InitializeAsync();
+        try
+        {
+            // A checkpoint follows the reply that takes the log beyond 32 MB, so some of these kills hit one.
+            long version = 0;
+            foreach (var rewrites in (int[])[32, 1, 32, 33, 31, 200])
+            {
+                await using var store = await OpenAsync(server);
+                Assert.Equal(version, (await store.ReadAsync("large"))[0].Version);
+                for (var left = rewrites; left > 0; left--, version++)
+                {
+                    var count = new StoreEffect.Add("counter", "n", 1);
+                    Assert.True(await store.ApplyAsync(new("large", version, new byte[Megabyte], count)));
+                }
+
+                server.Kill();
+                await server.StartAsync();
+            }
+
+            await using var last = await OpenAsync(server);
+            Assert.Equal(version, (await last.GetCountersAsync("counter"))["n"]);
+            var files = new DirectoryInfo(server.Folder).GetFiles("*", SearchOption.AllDirectories);
+            Assert.InRange(files.Sum(file => file.Length), Megabyte, 128 * Megabyte);
+
+            server.Kill();
+            Directory.Delete(Path.Combine(server.Folder, "Store"), recursive: true);
+            Assert.Contains("is damaged", await StartInVainAsync(server.Folder), StringComparison.Ordinal);
+        }
+        finally
+        {
+            await server.DisposeAsync();
+        }
+    }
+
     [Theory]
     [InlineData]
     [InlineData("0", "nowhere")]
