@@ -1,4 +1,4 @@
-# The silo image. Build it with: docker build -f deploy/Dockerfile -t scenariogrid/silo:0.1.0 .
+# The silo image. Build it with: docker build -f deploy/Dockerfile -t scenariogrid/silo:0.2.0 .
 # The build stage cross-compiles for the target architecture. Only its published files go into the final image.
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0-resolute AS build
 ARG TARGETARCH

@@ -59,7 +59,7 @@ check_tag() {
   git diff --quiet HEAD || echo "Uncommitted changes are not part of the release." >&2
 }
 
-# Compiles the libraries once. Every archive and package contains this code, and so has the same engine version.
+# Compiles the libraries once, for every archive and package.
 compile() {
   step "compiling"
   {
@@ -73,7 +73,7 @@ compile() {
 build_packages() {
   step "packing the NuGet packages"
   # Without a build, the tool's package is the portable one, which works on every system.
-  quietly dotnet pack release.slnx -c Release --no-build -o "$out"
+  quietly dotnet pack release.slnx -c Release --no-build -o "$out" -p:CommitTime="$SOURCE_DATE_EPOCH"
 }
 
 build_python() {

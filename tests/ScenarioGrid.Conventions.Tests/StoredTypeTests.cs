@@ -42,6 +42,9 @@ public sealed class StoredTypeTests
             AddJson(name, Load(type.Split('.')[0]).GetType($"ScenarioGrid.{type}", throwOnError: true)!, isCamelCase);
         }
 
+        var findingCodes = Enum.GetNames(Load("Analysis").GetType("ScenarioGrid.Analysis.Checks.FindingCode")!);
+        _lines.UnionWith(findingCodes.Select(code => $"finding {JsonNamingPolicy.KebabCaseLower.ConvertName(code)}"));
+
         foreach (var grain in Load("Grains").GetTypes().Concat(Load("Hosting").GetTypes()))
         {
             var parameters = grain.GetConstructors().SelectMany(constructor => constructor.GetParameters());

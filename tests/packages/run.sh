@@ -36,7 +36,6 @@ clean_up() {
 trap clean_up EXIT
 
 step "pack"
-grep -qF "<ScenarioGridVersion>$release<" samples/Directory.Build.props || fail "the samples do not use $release"
 quietly dotnet pack -c Release --no-build -o "$feed" -p:PackageVersion="$version" -p:PublishDir="$work/publish/"
 
 step "install the tool"
@@ -76,7 +75,7 @@ expect_output '"cell":3,'
 
 step "the commands of the documentation work in an empty folder"
 (cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
-  node tests/docs/run-page.mjs --replace "\"$release\"=\"$version\"" \
+  node tests/docs/run-page.mjs --replace "\"${release%.*}.*\"=\"$version\"" \
   docs/method/{gate,decision-rule,changes,assumptions,attack-routes,attackers,statistics,time-step,racing}.md \
   docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in,write-a-rule}.md \
   docs/how-to/{change-a-margin-or-a-cap,change-a-portfolio-margin}.md \

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
+using System.Text;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Plugins;
 using ScenarioGrid.Kernel.Components;
@@ -9,16 +10,23 @@ namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The identity of the code that determines simulated values.</summary>
 /// <remarks>
-/// A version has the form <c>0.1.0+1a2b3c4d</c>: the release number and a hash of the module ids of the kernel, the
+/// A version has the form <c>0.2.0+1a2b3c4d</c>: the release number and a hash of the sources of the kernel, the
 /// engine and every assembly in the catalog but its plug-ins. Analysis, reporting and web code are not part of it.
-/// Builds are deterministic, so the same sources give the same version on every machine. Each plug-in adds a comma and
-/// its <see cref="PluginId"/>, as in <c>0.1.0+1a2b3c4d,Acme.Vaults@9f86d081884c</c>.
+/// The same sources give the same version on every machine and with every SDK. Each plug-in adds a comma and
+/// its <see cref="PluginId"/>, as in <c>0.2.0+1a2b3c4d,Acme.Vaults@9f86d081884c</c>.
 /// </remarks>
 public static class EngineVersion
 {
     private const int HashDigits = 8;
 
+    /// <summary>The resource in which the build lists the hashes of an assembly's sources, and its packages.</summary>
+    private const string SourceList = "ScenarioGrid.Sources";
+
     private static readonly ConditionalWeakTable<ComponentCatalog, string> Cache = [];
+
+    /// <summary>The release number of the product. The version of its assemblies is that of the plug-in API.</summary>
+    public static string Release { get; } = typeof(EngineVersion).Assembly
+        .GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     /// <summary>Returns the engine version of a process that uses a catalog.</summary>
     public static string Compute(ComponentCatalog catalog) => Cache.GetValue(catalog, ComputeUncached);
@@ -55,16 +63,27 @@ public static class EngineVersion
     /// <summary>Returns eight hexadecimal digits that identify a set of assemblies, whatever their order.</summary>
     public static string Hash(IEnumerable<Assembly> assemblies)
     {
-        var moduleIds = assemblies.Select(assembly => assembly.ManifestModule.ModuleVersionId).Distinct().Order();
-        byte[] bytes = [.. moduleIds.SelectMany(id => id.ToByteArray())];
+        var lines = assemblies.Distinct().SelectMany(ListSources).Order(StringComparer.Ordinal);
+        var bytes = Encoding.UTF8.GetBytes(string.Join('\n', lines));
         return Convert.ToHexStringLower(SHA256.HashData(bytes))[..HashDigits];
+    }
+
+    /// <summary>Returns the lines that identify an assembly. That of another program has only its module id.</summary>
+    private static string[] ListSources(Assembly assembly)
+    {
+        if (assembly.GetManifestResourceStream(SourceList) is not { } list)
+        {
+            return [assembly.ManifestModule.ModuleVersionId.ToString()];
+        }
+
+        using var reader = new StreamReader(list);
+        return reader.ReadToEnd().Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
     }
 
     private static string ComputeUncached(ComponentCatalog catalog)
     {
-        var release = typeof(EngineVersion).Assembly.GetName().Version!.ToString(3);
         var plugins = Plugin.FindAll(catalog);
         var builtIn = GetAssemblies(catalog).Where(assembly => Plugin.FindAll([assembly]).Count == 0);
-        return $"{release}+{Hash(builtIn)}{string.Concat(plugins.Select(plugin => $",{plugin.Id}"))}";
+        return $"{Release}+{Hash(builtIn)}{string.Concat(plugins.Select(plugin => $",{plugin.Id}"))}";
     }
 }

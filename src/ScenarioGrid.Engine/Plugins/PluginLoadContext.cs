@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using System.Security.Cryptography;
 using System.Text;
+using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Engine.Plugins;
 
@@ -97,8 +98,9 @@ internal sealed class PluginLoadContext : AssemblyLoadContext
     {
         if (FindShared(name)?.GetName().Version is { } available && !IsCompatible(name.Version!, available))
         {
-            throw new PluginException(_path, $"it was built against {name.Name} {name.Version!.ToString(3)}, but this "
-                + $"program has {available.ToString(3)}. Rebuild it against that version.");
+            throw new PluginException(_path, $"it needs the API of {name.Name} {name.Version!.ToString(3)}, but this "
+                + $"program has the API {available.ToString(3)}. Rebuild it against the packages of ScenarioGrid "
+                + $"{EngineVersion.Release}.");
         }
 
         try

@@ -43,10 +43,13 @@ internal static class SummaryJson
             return new JsonObject { ["type"] = "string" };
         }
 
-        // Every property is always written.
+        // Every property is always written, but earlier reports of this version lack those that were added since.
         if (node is JsonObject schema && schema["properties"] is JsonObject properties)
         {
-            schema["required"] = JsonValues.ToArray(properties.Select(property => property.Key));
+            var added = context.TypeInfo.Properties
+                .Where(property => property.AttributeProvider!.IsDefined(typeof(AddedFieldAttribute), inherit: false))
+                .Select(property => property.Name);
+            schema["required"] = JsonValues.ToArray(properties.Select(property => property.Key).Except(added));
         }
 
         return node;

@@ -62,9 +62,11 @@ public sealed record RunSummary(
     public required IReadOnlyList<LossByInstance> Losses { get; init; }
 
     /// <summary>The same losses in every named case. It is empty for a scenario with only one.</summary>
+    [AddedField]
     public IReadOnlyList<LossByInstance> LossesByCase { get; init; } = [];
 
     /// <summary>What the sweep says about its whole grid, or null unless it has limits and several settings.</summary>
+    [AddedField]
     public GridSummary? Grid { get; init; }
 
     /// <summary>The thefts that an attacker cashes out, in today's and the reported configuration.</summary>
@@ -148,9 +150,11 @@ public sealed record LossByInstance(
     bool IsPartial = false)
 {
     /// <summary>The named case, or an empty text for a scenario without named cases.</summary>
+    [AddedField]
     public string Case { get; init; } = "";
 
     /// <summary>The mean as a share of the value or the loans that the instance secures, or null if that is unknown.
     /// </summary>
+    [AddedField]
     public double? Share { get; init; }
 }
