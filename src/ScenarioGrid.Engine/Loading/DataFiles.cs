@@ -1,6 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.DataFormats;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 
@@ -12,6 +13,9 @@ namespace ScenarioGrid.Engine.Loading;
 /// <param name="cache">The imports of earlier commands, or null.</param>
 internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog, ImportCache? cache = null)
 {
+    /// <summary>The file of a stored warning that is about the value, wherever that is written next time.</summary>
+    private const string AtValue = "";
+
     private readonly Dictionary<string, DataImport> _imported = [];
 
     /// <summary>Reads and encodes the files. A value that was imported before is not read again.</summary>
@@ -55,7 +59,7 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog, 
             return null;
         }
 
-        var key = $"{format.DataType}\n{folders.CampaignFolder}\n{value.File}\n{CampaignOverrides.FormatValue(value)}";
+        var key = CreateKey(format, value);
         if ((_imported.GetValueOrDefault(key) ?? cache?.Find(key, folders)) is { } known)
         {
             RepeatWarnings(known, value, problems);
@@ -63,6 +67,35 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog, 
         }
 
         return ReadFiles(key, format, value, problems) is { } import ? _imported[key] = import : null;
+    }
+
+    /// <summary>Identifies an import by its options and by the files that it reads, apart from their content.</summary>
+    /// <remarks>After an include or an override, each name in a map can start from another folder.</remarks>
+    private string CreateKey(IDataFormat format, SpecNode value)
+    {
+        var files = ListNodes(value).OfType<SpecScalar>().Select(IdentifyFile);
+        string[] parts = [$"{format.DataType}", folders.CampaignFolder, CampaignOverrides.FormatValue(value), .. files];
+        return string.Join('\0', parts);
+    }
+
+    /// <summary>Returns the name, path and provenance of the file that a scalar names, or no text for an option.
+    /// </summary>
+    private string IdentifyFile(SpecScalar scalar)
+    {
+        var name = folders.FromCampaignFolder(scalar);
+        if (folders.Find(name) is not { } path || !File.Exists(path))
+        {
+            return "";
+        }
+
+        var provenanceHash = BookChecks.FindProvenance(path) is { } provenance ? ImportCache.Hash(provenance) : null;
+        return $"{name}\n{path}\n{provenanceHash}";
+    }
+
+    private static IEnumerable<SpecNode> ListNodes(SpecNode node)
+    {
+        var children = (node as SpecMap)?.Entries.Select(entry => entry.Value) ?? (node as SpecList)?.Items ?? [];
+        return children.SelectMany(ListNodes).Prepend(node);
     }
 
     private DataImport? ReadFiles(string key, IDataFormat format, SpecNode value, DiagnosticBag problems)
@@ -85,9 +118,12 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog, 
 
         // A stored import must repeat its warnings exactly. Those in the campaign move with its lines, and an earlier
         // one about a data file may hide an equal one of this import.
-        var import = new DataImport(data, files, [.. problems.Warnings.Except(earlierWarnings)]);
-        bool IsInCampaign(Diagnostic warning) => warning.File == value.File;
-        if (earlierWarnings.All(IsInCampaign) && !import.Warnings.Any(IsInCampaign))
+        var campaignFiles = ListNodes(value).Select(node => node.File).ToHashSet();
+        bool IsInCampaign(Diagnostic warning) => campaignFiles.Contains(warning.File);
+        var warnings = problems.Warnings.Except(earlierWarnings).ToList();
+        var stored = warnings.Select(warning => IsInCampaign(warning) ? warning with { File = AtValue } : warning);
+        var import = new DataImport(data, files, [.. stored]);
+        if (earlierWarnings.All(IsInCampaign) && !warnings.Exists(IsInCampaign))
         {
             cache?.Add(key, import, hashes, folders);
         }
@@ -100,7 +136,7 @@ internal sealed class DataFiles(InputFolders folders, ComponentCatalog catalog, 
     {
         foreach (var warning in import.Warnings.Except(problems.Warnings))
         {
-            if (warning.File == value.File)
+            if (warning.File == AtValue)
             {
                 problems.Warn(value, warning.Code, warning.Message);
             }

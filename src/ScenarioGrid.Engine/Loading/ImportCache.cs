@@ -17,7 +17,7 @@ internal sealed record DataImport(ImportedData Data, IReadOnlyList<string> Files
 internal sealed class ImportCache(string folder)
 {
     /// <summary>The size of the files below which an import takes no longer than a look into the cache.</summary>
-    public const long MinInputBytes = 512 * 1024;
+    public long MinInputBytes { get; init; } = 512 * 1024;
 
     /// <summary>The size above which the entries that were used longest ago are deleted.</summary>
     public long MaxBytes { get; init; } = 256 * 1024 * 1024;
@@ -60,7 +60,7 @@ internal sealed class ImportCache(string folder)
     }
 
     /// <summary>Stores an import, unless its files are small or changed while they were read.</summary>
-    /// <param name="key">Everything but the content of the files on which the import depends.</param>
+    /// <param name="key">Everything on which the import depends, apart from the content of its files.</param>
     /// <param name="import">The import.</param>
     /// <param name="hashes">The hash that each of its files had before it was read.</param>
     /// <param name="folders">The folders of the files.</param>

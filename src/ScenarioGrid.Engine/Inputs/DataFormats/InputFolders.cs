@@ -74,6 +74,7 @@ internal sealed record InputFolders(string CampaignFolder, string? ExtraFolder)
         }
     }
 
-    private string FromCampaignFolder(SpecScalar name) =>
+    /// <summary>Returns a file name as it is written from the campaign's folder, whichever file it is in.</summary>
+    public string FromCampaignFolder(SpecScalar name) =>
         Path.Combine(_includedFolders.GetValueOrDefault(name.File, ""), name.Text);
 }

@@ -52,6 +52,13 @@ internal sealed class BookChecks(
         }
     }
 
+    /// <summary>Returns the path of the provenance beside a file, which may vouch for it, or null.</summary>
+    public static string? FindProvenance(string path)
+    {
+        var provenance = Path.Combine(Path.GetDirectoryName(path) ?? "", "provenance.json");
+        return new FileInfo(provenance) is { Exists: true, Length: > 0, LinkTarget: null } ? provenance : null;
+    }
+
     private static string Dollars(double value) => QuantityFormat.Text(value, Usd.Info);
 
     private bool CheckUnits()
@@ -84,9 +91,8 @@ internal sealed class BookChecks(
     {
         try
         {
-            var provenance = Path.Combine(Path.GetDirectoryName(path) ?? "", "provenance.json");
             using var file = BoundedFile.OpenShared(path);
-            return new FileInfo(provenance) is { Exists: true, Length: > 0, LinkTarget: null }
+            return FindProvenance(path) is { } provenance
                 && BoundedFile.ReadAllText(provenance)
                     .Contains(Convert.ToHexStringLower(SHA256.HashData(file)), StringComparison.Ordinal);
         }
