@@ -47,10 +47,15 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
             sweep.RecordInterruption();
             throw;
         }
+        finally
+        {
+            run.ReportKeptFiles(screen.Warn);
+        }
 
         if (outcome is null && run.HasRecord)
         {
             await RunWriter.AddCellTableAsync(run, stop);
+            run.ReportKeptFiles(screen.Warn);
         }
 
         await screen.ShowVerdictAsync(run, stop);
@@ -86,6 +91,7 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
             warn(message);
         }
 
+        folder.ReportKeptFiles(warn);
         StoredMap.Save(folder, StoredMap.Write(map, outcome.Provenance.ResultHash));
         return map is not null;
     }

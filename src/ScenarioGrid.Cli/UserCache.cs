@@ -2,7 +2,7 @@ using ScenarioGrid.Client.Security;
 
 namespace ScenarioGrid.Cli;
 
-/// <summary>The user's folder for files that only save time, and that may be deleted at any moment.</summary>
+/// <summary>The user's folder for files that only save work, and that may be deleted at any moment.</summary>
 internal static class UserCache
 {
     /// <summary>Returns the path of the folder for one purpose.</summary>

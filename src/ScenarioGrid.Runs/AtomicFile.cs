@@ -18,6 +18,14 @@ public static class AtomicFile
     /// <exception cref="IOException">The disk is full or the folder is not writable.</exception>
     public static void WriteResult(string path, Action<Stream> write) => Write(path, write, keepsCopy: true, Replace);
 
+    /// <summary>Writes like <see cref="WriteResult(string, Action{Stream})"/>, and keeps an edited file.</summary>
+    public static void WriteResult(string path, Action<Stream> write, EditGuard guard) =>
+        Write(path, write, keepsCopy: true, Guard(guard));
+
+    /// <summary>Writes like <see cref="Write(string, Action{Stream})"/>, and keeps an edited file.</summary>
+    internal static void Write(string path, Action<Stream> write, EditGuard guard) =>
+        Write(path, write, keepsCopy: false, Guard(guard));
+
     internal static void Write(string path, Action<Stream> write, bool keepsCopy, Action<string, string> replace)
     {
         // A user's folder may contain a file of any fixed name. In a run folder, the next attempt replaces a leftover.
@@ -38,7 +46,7 @@ public static class AtomicFile
             }
             catch (Exception e) when (SharingRetry.IsInUse(e) && File.Exists(path))
             {
-                var remedy = keepsCopy ? $", so the result is in {KeepCopy(partial, path)}" : "; close it";
+                var remedy = keepsCopy ? $", so the result is in {MoveToFreeName(partial, path)}" : "; close it";
                 throw new FileInUseException($"{path} is read-only or open in another program{remedy}", e);
             }
         }
@@ -53,6 +61,17 @@ public static class AtomicFile
             File.Delete(partial);
             throw;
         }
+    }
+
+    /// <summary>Moves a file to a path, or to its first free form such as report-2.csv, and returns that.</summary>
+    internal static string MoveToFreeName(string file, string path)
+    {
+        var extension = Path.GetExtension(path);
+        var free = Enumerable.InfiniteSequence(2, 1)
+            .Select(number => FormattableString.Invariant($"{path[..^extension.Length]}-{number}{extension}"))
+            .Prepend(path).First(name => !Path.Exists(name));
+        SharingRetry.Run(() => File.Move(file, free));
+        return free;
     }
 
     /// <summary>Creates a file with the permissions of the one that it will replace, if that exists.</summary>
@@ -81,14 +100,9 @@ public static class AtomicFile
     private static void Replace(string partial, string path) =>
         SharingRetry.Run(() => File.Move(partial, path, overwrite: true));
 
-    /// <summary>Gives the new content the first free name of the form report-2.csv, and returns that name.</summary>
-    private static string KeepCopy(string partial, string path)
+    private static Action<string, string> Guard(EditGuard guard) => (partial, path) =>
     {
-        var extension = Path.GetExtension(path);
-        var copy = Enumerable.InfiniteSequence(2, 1)
-            .Select(number => FormattableString.Invariant($"{path[..^extension.Length]}-{number}{extension}"))
-            .First(name => !Path.Exists(name));
-        SharingRetry.Run(() => File.Move(partial, copy));
-        return copy;
-    }
+        guard.KeepEdits(path, replacement: partial);
+        Replace(partial, path);
+    };
 }

@@ -69,14 +69,24 @@ public sealed class FolderRecord : RunRecord
         return Shards.CountResults() == Manifest.Cells && RunLayout.FinalFiles.Append(RunLayout.Columns).All(IsIntact);
     }
 
-    /// <summary>Adds a file that was derived from the others, or replaces a damaged one with it.</summary>
+    /// <summary>Adds a file that was derived from the others. An edited or damaged one is kept as a copy.</summary>
     /// <exception cref="RunFolderException">Another process writes this run right now.</exception>
     /// <exception cref="FileInUseException">The file was in use, and was saved under another name.</exception>
     public void Amend(RecordFile file)
     {
         using var runLock = RunLock.Acquire(Folder, Id);
         var latest = RunManifest.Read(Locate(RunLayout.Manifest));
-        latest.WithFiles([new(file.Name, file.Save(Folder, AtomicFile.WriteResult))]).Write(Folder);
+        var guard = new RunContents(Folder, latest).Guard(file.Name, Warn);
+        latest.WithFiles([new(file.Name, file.Save(Folder, AtomicFile.WriteResult, guard))]).Write(Folder);
+    }
+
+    /// <summary>Saves a report that is no part of the record, such as that of an unfinished run.</summary>
+    /// <exception cref="FileInUseException">The file was in use, and was saved under another name.</exception>
+    public void SaveUnlisted(RecordFile file)
+    {
+        var contents = new RunContents(Folder, Manifest);
+        var checksum = file.Save(Folder, AtomicFile.WriteResult, contents.Guard(file.Name, Warn));
+        contents.AddUnlisted([new(file.Name, checksum)]);
     }
 
     /// <summary>Returns true if the campaign on the run's cluster has intact evidence that this copy lacks.</summary>

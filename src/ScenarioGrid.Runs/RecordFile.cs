@@ -37,7 +37,8 @@ public sealed record RecordFile(string Name, Action<Stream> Write)
     /// <summary>Writes the file into a run folder atomically, and returns its checksum.</summary>
     /// <param name="folder">The run folder.</param>
     /// <param name="write">One of the methods of <see cref="AtomicFile"/>.</param>
-    internal string Save(string folder, Action<string, Action<Stream>> write)
+    /// <param name="guard">The guard of the file that is replaced.</param>
+    internal string Save(string folder, Action<string, Action<Stream>, EditGuard> write, EditGuard guard)
     {
         var path = Path.Combine(folder, Name);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
@@ -46,7 +47,7 @@ public sealed record RecordFile(string Name, Action<Stream> Write)
         {
             using var hashed = new CryptoStream(to, hash, CryptoStreamMode.Write, leaveOpen: true);
             Write(hashed);
-        });
+        }, guard);
         return Convert.ToHexStringLower(hash.Hash!);
     }
 }

@@ -174,12 +174,15 @@ internal sealed class ResultStore : IDisposable
         WriteCompleteShards();
     }
 
-    /// <summary>Deletes the folder of the journals, which a completed run no longer needs.</summary>
+    /// <summary>Deletes the journals, which a completed run no longer needs, and their folder if it is then empty.
+    /// </summary>
     public void DeleteJournals()
     {
-        if (Directory.Exists(ShardFiles.JournalFolder))
+        ShardFiles.FindJournals().ToList().ForEach(ShardFiles.DeleteJournal);
+        var folder = new DirectoryInfo(ShardFiles.JournalFolder);
+        if (folder.Exists && !folder.EnumerateFileSystemInfos().Any())
         {
-            SharingRetry.Run(() => Directory.Delete(ShardFiles.JournalFolder, recursive: true));
+            SharingRetry.Run(folder.Delete);
         }
     }
 

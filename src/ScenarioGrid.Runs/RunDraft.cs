@@ -24,8 +24,9 @@ internal sealed class RunDraft(RunManifest manifest, RunInputs inputs, RecordFil
         try
         {
             inputs.Write(draft);
+            var guard = new EditGuard([], warn: _ => { });
             var files = new[] { columns }.OfType<RecordFile>()
-                .ToDictionary(file => file.Name, file => file.Save(draft, AtomicFile.Write));
+                .ToDictionary(file => file.Name, file => file.Save(draft, AtomicFile.Write, guard));
             runLock = RunLock.Acquire(draft, manifest.Run);
             var name = ClaimName(root, id, manifest.Campaign, candidate =>
             {
@@ -46,6 +47,28 @@ internal sealed class RunDraft(RunManifest manifest, RunInputs inputs, RecordFil
         }
     }
 
+    /// <inheritdoc cref="RunFolder.CheckFreeId"/>
+    public static void CheckFreeId(string root, string id)
+    {
+        RejectReserved(id);
+        var path = Path.Combine(root, id);
+        if (Path.Exists(path))
+        {
+            throw CreateTakenError(path, id);
+        }
+    }
+
+    private static void RejectReserved(string name)
+    {
+        if (OperatingSystem.IsWindows() && SafeName.IsReservedOnWindows(name))
+        {
+            throw new RunFolderException($"Windows allows no folder named '{name}'; choose another name with --id");
+        }
+    }
+
+    private static RunFolderException CreateTakenError(string path, string id) =>
+        new($"{path} exists; choose another name with --id, or see its state with: scenariogrid show {id}");
+
     /// <summary>Moves a draft folder to the requested name or to the first free one, and returns that name.</summary>
     /// <param name="root">The folder that contains the runs.</param>
     /// <param name="id">The requested name, or null for the campaign's name with the next free number.</param>
@@ -56,11 +79,7 @@ internal sealed class RunDraft(RunManifest manifest, RunInputs inputs, RecordFil
         for (var number = 1; ; number++)
         {
             var name = id ?? SafeName.AppendNumber(campaignName, number);
-            if (OperatingSystem.IsWindows() && SafeName.IsReservedOnWindows(name))
-            {
-                throw new RunFolderException($"Windows allows no folder named '{name}'; choose another name with --id");
-            }
-
+            RejectReserved(name);
             var path = Path.Combine(root, name);
             if (id is null && Directory.Exists(path))
             {
@@ -76,8 +95,7 @@ internal sealed class RunDraft(RunManifest manifest, RunInputs inputs, RecordFil
             {
                 if (id is not null)
                 {
-                    throw new RunFolderException(
-                        $"{path} exists; choose another name with --id, or see its state with: scenariogrid show {id}");
+                    throw CreateTakenError(path, id);
                 }
             }
         }

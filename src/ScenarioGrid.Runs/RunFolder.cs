@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using ScenarioGrid.Analysis.Records;
@@ -21,6 +22,7 @@ public sealed class RunFolder : IDisposable
     private readonly ComponentCatalog _catalog;
     private readonly Campaign? _campaign;
     private readonly Lock _manifestLock = new();
+    private readonly ConcurrentQueue<string> _notices = new();
     private RunLock? _lock;
     private SweepDigest? _digest;
     private string? _hash;
@@ -88,6 +90,8 @@ public sealed class RunFolder : IDisposable
 
     private ResultStore Store => _files ?? throw new InvalidOperationException($"{Id} has only its shortlist");
 
+    private RunContents Contents => new(FullPath, Manifest);
+
     /// <summary>The evidence of the decision if this instance has computed or downloaded it, or null.</summary>
     internal byte[]? DecisionBytes { get; set; }
 
@@ -114,6 +118,10 @@ public sealed class RunFolder : IDisposable
         var path = Path.Combine(root, manifest.Run);
         return new RunFolder(path, manifest, columns, campaign.Catalog, campaign) { _lock = runLock };
     }
+
+    /// <summary>Checks that a run can be created with an id, before the work that precedes its creation.</summary>
+    /// <exception cref="RunFolderException">The folder exists, or cannot have this name.</exception>
+    public static void CheckFreeId(string root, string id) => RunDraft.CheckFreeId(root, id);
 
     /// <summary>Creates and locks the folder into which a campaign of any version is fetched from its cluster.
     /// </summary>
@@ -252,7 +260,7 @@ public sealed class RunFolder : IDisposable
         _lock = RunLock.Acquire(FullPath, Id);
         Store.Recover();
         RunAttempt[] attempts = [.. Manifest.Attempts, RunAttempt.Start(nowUtc, Count)];
-        Save(Manifest.WithoutReports() with { State = "running", Reason = null, Attempts = attempts });
+        Save(UnlistReports() with { State = "running", Reason = null, Attempts = attempts });
         if (CanCompute)
         {
             // The stored names may be damaged or missing too.
@@ -266,11 +274,16 @@ public sealed class RunFolder : IDisposable
     public void SaveRecord(IEnumerable<RecordFile> files, StatusReason reason)
     {
         var written = SaveFiles(files, AtomicFile.Write);
-        foreach (var stale in RunLayout.FinalFiles.Except(written).Select(FindFile).OfType<string>())
+        foreach (var stale in RunLayout.FinalFiles.Except(written))
         {
-            File.Delete(stale);
+            if (FindFile(stale) is { } path)
+            {
+                Contents.Guard(stale, _notices.Enqueue).KeepEdits(path);
+                File.Delete(path);
+            }
         }
 
+        Contents.ClearUnlisted();
         _recordedReason = reason;
     }
 
@@ -286,6 +299,15 @@ public sealed class RunFolder : IDisposable
         }
 
         SaveFiles([file], AtomicFile.WriteResult);
+    }
+
+    /// <summary>Reports, once each, the edited files that were kept as copies when the run replaced them.</summary>
+    public void ReportKeptFiles(Action<string> warn)
+    {
+        while (_notices.TryDequeue(out var notice))
+        {
+            warn(notice);
+        }
     }
 
     /// <summary>Returns the run as its readers see it now.</summary>
@@ -332,7 +354,7 @@ public sealed class RunFolder : IDisposable
         var final = (reason ?? recorded).GivenProgress(hash is not null, disputed);
 
         // Reports that state another verdict, such as a pass before a dispute, are no part of the record.
-        Save((final == recorded ? Manifest : Manifest.WithoutReports()) with
+        Save((final == recorded ? Manifest : UnlistReports()) with
         {
             State = state,
             Reason = final,
@@ -394,10 +416,24 @@ public sealed class RunFolder : IDisposable
         return this;
     }
 
-    /// <summary>Writes files, lists their checksums in the manifest, and returns their names.</summary>
-    private List<string> SaveFiles(IEnumerable<RecordFile> files, Action<string, Action<Stream>> write)
+    /// <summary>Returns the manifest without its reports. They stay in the folder, so their checksums are kept.
+    /// </summary>
+    private RunManifest UnlistReports()
     {
-        var written = files.ToDictionary(file => file.Name, file => file.Save(FullPath, write));
+        var manifest = Manifest.WithoutReports();
+        if (!IsInMemory && Manifest.Files is { } listed)
+        {
+            Contents.AddUnlisted(listed.Except(manifest.Files!));
+        }
+
+        return manifest;
+    }
+
+    /// <summary>Writes files, lists their checksums in the manifest, and returns their names.</summary>
+    private List<string> SaveFiles(IEnumerable<RecordFile> files, Action<string, Action<Stream>, EditGuard> write)
+    {
+        var written = files.ToDictionary(
+            file => file.Name, file => file.Save(FullPath, write, Contents.Guard(file.Name, _notices.Enqueue)));
         lock (_manifestLock)
         {
             Save(Manifest.WithFiles(written));

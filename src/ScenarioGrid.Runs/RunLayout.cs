@@ -1,10 +1,11 @@
 using System.IO.Enumeration;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Runs;
 
 /// <summary>The names of the files in a run folder, by which a run and its files are recognised.</summary>
-public static class RunLayout
+public static partial class RunLayout
 {
     /// <summary>The name of the manifest.</summary>
     public const string Manifest = "manifest.json";
@@ -57,12 +58,15 @@ public static class RunLayout
     /// <summary>The stress map.</summary>
     internal const string Map = "map.bin";
 
+    /// <summary>The checksums of reports that are no part of the record. See <see cref="RunContents"/>.</summary>
+    internal const string Unlisted = "unlisted.sha256";
+
     /// <summary>The files that a run may write when it completes.</summary>
     public static IReadOnlyList<string> FinalFiles { get; } =
         [Verdicts, Revised, Series, Feedback, Screen, Details, Settings, Report, Page, Post, Cells, Checks];
 
     private static readonly string[] Files =
-        [Manifest, Campaign, Columns, "lock", Evidence, Map, "cases.journal", .. FinalFiles];
+        [Manifest, Campaign, Columns, "lock", Evidence, Map, "cases.journal", Unlisted, .. FinalFiles];
 
     private static readonly string[] Folders =
     [
@@ -97,15 +101,21 @@ public static class RunLayout
     {
         var file = new FileInfo(path);
         var folder = file.Directory!;
-        return (IsListed(Files, file.Name) && IsRun(folder))
-            || (IsListed(Folders, folder.Name) && IsRun(folder.Parent));
+
+        // A file system may ignore case.
+        return (IsFileName(file.Name.ToLowerInvariant()) && IsRun(folder))
+            || (IsFileName($"{folder.Name}/{file.Name}".ToLowerInvariant()) && IsRun(folder.Parent));
     }
 
-    /// <summary>Returns the files and folders at the top of a run folder that no run writes.</summary>
-    public static IEnumerable<FileSystemInfo> ListForeignEntries(string folder) =>
-        new DirectoryInfo(folder).EnumerateFileSystemInfos().Where(entry => entry is DirectoryInfo
-            ? !IsListed(Folders, entry.Name)
-            : !IsListed(Files, entry.Name) && entry.Extension != AtomicFile.PartialExtension);
+    /// <summary>Returns true if runs write a file with this relative path, whose separator is a slash.</summary>
+    internal static bool IsFileName(string path)
+    {
+        var name = PartialSuffix().Replace(path, "");
+        return Files.Contains(name) || NumberedFile().IsMatch(name);
+    }
+
+    /// <summary>Returns true if runs create a folder with this relative path.</summary>
+    internal static bool IsFolderName(string path) => Folders.Contains(path);
 
     /// <summary>Rejects a folder that contains a symbolic link. A run may come from another person, and a link would
     /// let commands and pages read or write files outside it. The folder itself may be a link.</summary>
@@ -125,5 +135,13 @@ public static class RunLayout
 
     private static bool IsRun(DirectoryInfo? folder) => folder is not null && HasManifest(folder.FullName);
 
-    private static bool IsListed(string[] names, string name) => names.Contains(name, StringComparer.OrdinalIgnoreCase);
+    /// <summary>Matches the path of a part, a journal or a table of input data.</summary>
+    [GeneratedRegex(
+        @"^((cells|revised|series|feedback|paths|stress_cases)/part-\d+\.parquet|journal/shard-\d+\.journal"
+        + "|tables/[0-9a-f]{64})$")]
+    private static partial Regex NumberedFile();
+
+    /// <summary>Matches what <see cref="AtomicFile"/> appends to the name of a file while it writes.</summary>
+    [GeneratedRegex(@"(\.[a-z0-5]{8}\.[a-z0-5]{3})?\.partial$")]
+    private static partial Regex PartialSuffix();
 }

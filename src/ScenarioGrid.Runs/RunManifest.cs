@@ -95,9 +95,6 @@ public sealed record RunManifest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? Files { get; init; }
 
-    /// <summary>Returns the names of the files from which the tables were made.</summary>
-    public IEnumerable<string> ListInputs() => (Tables ?? []).SelectMany(table => table.Files);
-
     /// <summary>Returns the recorded speed of the sweep. A runner needs it to divide its first batch.</summary>
     public WorkRate GetSweepRate()
     {

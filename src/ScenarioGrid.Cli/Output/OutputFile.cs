@@ -1,16 +1,22 @@
 using System.Text;
-using ScenarioGrid.Client.Local;
 using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Output;
 
 /// <summary>A file that a command writes for its user, or standard output for "-".</summary>
-/// <remarks>Commands reserve their output before they start work, so a refusal loses nothing.</remarks>
+/// <remarks>Commands reserve their output before they start work, so a refusal loses nothing. An existing file is
+/// refused unless it is earlier output of the same kind. If that may have been edited, it is kept as a copy.</remarks>
 internal sealed class OutputFile
 {
-    private OutputFile(string path) => Name = path;
+    private readonly OutputKind _kind;
 
-    public static OutputFile StandardOutput { get; } = new("-");
+    private OutputFile(string path, OutputKind kind)
+    {
+        Name = path;
+        _kind = kind;
+    }
+
+    public static OutputFile StandardOutput { get; } = new("-", OutputKind.New);
 
     /// <summary>The path, as the user wrote it.</summary>
     public string Name { get; }
@@ -21,23 +27,22 @@ internal sealed class OutputFile
     /// <param name="path">The path, or "-".</param>
     /// <param name="kind">The kind of the new content.</param>
     /// <param name="option">The option with which the user can choose another path.</param>
-    /// <param name="inputs">The names of the files from which the content is derived.</param>
     /// <exception cref="CommandException">The file exists and must not be replaced.</exception>
-    public static OutputFile Reserve(string path, OutputKind kind, string option, IEnumerable<string>? inputs = null)
+    public static OutputFile Reserve(string path, OutputKind kind, string option)
     {
         var problem = path switch
         {
             "" => $"{option} needs the name of a file",
             "-" => null,
-            _ when FindObstacle(path, kind, inputs ?? []) is { } obstacle =>
+            _ when FindObstacle(path, kind) is { } obstacle =>
                 $"{path} {obstacle} and is not overwritten; choose another path with {option}",
             _ => null,
         };
-        return problem is null ? new OutputFile(path) : throw new CommandException(ExitCode.Usage, problem);
+        return problem is null ? new OutputFile(path, kind) : throw new CommandException(ExitCode.Usage, problem);
     }
 
-    /// <summary>Returns a file whose name the program has chosen in a folder of its own.</summary>
-    public static OutputFile InOwnFolder(string path) => new(path);
+    /// <summary>Returns a page whose name the program has chosen in a folder of its own.</summary>
+    public static OutputFile InOwnFolder(string path) => new(path, OutputKind.Page);
 
     /// <summary>Writes text as UTF-8.</summary>
     public void Write(string text) => Write(stream => stream.Write(Encoding.UTF8.GetBytes(text)));
@@ -50,8 +55,10 @@ internal sealed class OutputFile
         {
             using var console = new ConsoleStream();
             write(console);
+            return;
         }
-        else if (Path.Exists(Name) && FindContent(Name) is null)
+
+        if (Path.Exists(Name) && FindContent(Name) is null)
         {
             WriteInPlace(write);
         }
@@ -62,7 +69,12 @@ internal sealed class OutputFile
         else
         {
             var isLink = new FileInfo(Name).LinkTarget is not null;
-            AtomicFile.WriteResult(isLink ? FindContent(Name)!.FullName : Name, write);
+            Replace(isLink ? FindContent(Name)!.FullName : Name, write);
+        }
+
+        if (_kind.KeepsEdits && FindContent(Name) is { } written)
+        {
+            OutputChecksums.Add(written.FullName, _kind);
         }
     }
 
@@ -76,7 +88,7 @@ internal sealed class OutputFile
         }
     }
 
-    private static string? FindObstacle(string path, OutputKind kind, IEnumerable<string> inputs)
+    private static string? FindObstacle(string path, OutputKind kind)
     {
         if (Directory.Exists(path))
         {
@@ -98,24 +110,9 @@ internal sealed class OutputFile
             return "belongs to a run";
         }
 
-        if (file.Name == ClusterState.FileName && File.Exists(new ClusterFolder(file.DirectoryName!).PasswordFile))
-        {
-            return "belongs to a cluster";
-        }
-
-        if (kind.HasWritten(file.FullName))
-        {
-            return null;
-        }
-
-        // A run records only the names of its inputs, because it may have been moved.
-        if (inputs.Any(input => Path.GetFileName(input).Equals(file.Name, StringComparison.OrdinalIgnoreCase)))
-        {
-            return "has the name of an input of this run";
-        }
-
-        var hasExtension = kind.Extensions.Contains(file.Extension, StringComparer.OrdinalIgnoreCase);
-        return hasExtension ? null : $"is not {kind.Name}";
+        var isOwn = kind.HasWritten(file.FullName) || (OutputChecksums.Find(file.FullName, kind) is [_] recorded
+            && !EditGuard.HasOtherContent(file.FullName, recorded));
+        return isOwn ? null : $"is not {kind.Name}";
     }
 
     /// <summary>Returns the file to which a path leads, or null if it has no content to lose.</summary>
@@ -125,6 +122,18 @@ internal sealed class OutputFile
         var file = new FileInfo(path);
         var target = file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true);
         return target is FileInfo { Exists: true, Length: > 0 } content ? content : null;
+    }
+
+    private void Replace(string path, Action<Stream> write)
+    {
+        if (_kind.KeepsEdits)
+        {
+            AtomicFile.WriteResult(path, write, new EditGuard(OutputChecksums.Find(path, _kind), Terminal.WriteError));
+        }
+        else
+        {
+            AtomicFile.WriteResult(path, write);
+        }
     }
 
     private void WriteInPlace(Action<Stream> write)

@@ -10,6 +10,7 @@ public sealed class StateFolder : IDisposable
 {
     private const string LockFile = "lock";
     private const string AccessFile = "access";
+    private const string TokensFileName = "tokens";
 
     private readonly FileStream _lock;
 
@@ -22,14 +23,14 @@ public sealed class StateFolder : IDisposable
     public string FullPath { get; }
 
     /// <summary>The file from which the HTTP API reads the hash of its token.</summary>
-    internal string TokensFile => Path.Combine(FullPath, "tokens");
+    internal string TokensFile => Path.Combine(FullPath, TokensFileName);
 
     /// <summary>Returns true if a folder has been used for state.</summary>
     public static bool Exists(string path) => File.Exists(Path.Combine(path, LockFile));
 
     /// <summary>Locks a folder, and creates it for its owner alone if necessary.</summary>
     /// <returns>The folder, or null if another process has locked it.</returns>
-    /// <exception cref="IOException">The folder cannot be written.</exception>
+    /// <exception cref="IOException">The folder cannot be written, or a file of its user would be lost.</exception>
     public static StateFolder? TryLock(string path)
     {
         var fullPath = Path.GetFullPath(path);
@@ -38,6 +39,7 @@ public sealed class StateFolder : IDisposable
             SecretFile.CreatePrivateFolder(fullPath);
         }
 
+        RejectForeignFiles(fullPath);
         FileStream lockFile;
         try
         {
@@ -73,4 +75,14 @@ public sealed class StateFolder : IDisposable
         SecretFile.Write(Path.Combine(FullPath, AccessFile), $"{url} {token}");
 
     internal void WithdrawAccess() => File.Delete(Path.Combine(FullPath, AccessFile));
+
+    /// <summary>Rejects a folder that has not been used for state, and has a file that its use would replace.</summary>
+    private static void RejectForeignFiles(string path)
+    {
+        string[] replaced = [Path.Combine(path, TokensFileName), Path.Combine(path, AccessFile)];
+        if (Array.Find(replaced, File.Exists) is { } file && !Exists(path))
+        {
+            throw new IOException($"{file} would be replaced; move it away, or name another folder with --state");
+        }
+    }
 }

@@ -7,6 +7,8 @@ namespace ScenarioGrid.Cli.Tests.Output;
 [Collection(SmallRun.Collection)]
 public sealed class OutputFileTests(SmallRun run) : IDisposable
 {
+    private const string OldExport = "cell,paths,error|0,16,";
+
     private static readonly string Model = Repository.Path("examples", "model-checking", "lending.yaml");
 
     private readonly TempFolder _folder = new();
@@ -16,6 +18,15 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
     [Theory]
     [InlineData("export RUN --out", "campaign.yaml")]
     [InlineData("export RUN --format json --out", "notes.csv")]
+    [InlineData("export RUN --out", "positions.csv")]
+    [InlineData("export RUN --long --out", "positions.csv")]
+    [InlineData("export RUN --out", "positions.parquet")]
+    [InlineData("export RUN --out", "cluster.json")]
+    [InlineData("export RUN --out", "events.jsonl")]
+    [InlineData("report RUN --format md --out", "README.md")]
+    [InlineData("report RUN --format json --out", "package.json")]
+    [InlineData("report RUN --out", "index.html")]
+    [InlineData("exposure CAMPAIGN --html", "index.html")]
     [InlineData("report RUN --out", "campaign.yaml")]
     [InlineData("report RUN --format md --out", "notes.txt")]
     [InlineData("model-check MODEL --replay", "campaign.yaml")]
@@ -39,7 +50,13 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
     [InlineData("export RUN --format json --out", "cells")]
     [InlineData("export RUN --format jsonl --out", "cells")]
     [InlineData("export RUN --out", "cells.parquet")]
+    [InlineData("export RUN --long --out", "long.csv")]
+    [InlineData("export RUN --long --out", "long.json")]
+    [InlineData("export RUN --long --out", "long.jsonl")]
     [InlineData("report RUN --out", "report.html")]
+    [InlineData("report RUN --format md --out", "post.md")]
+    [InlineData("report RUN --format json --out", "report.json")]
+    [InlineData("report RUN --format csv --out", "cells.csv")]
     [InlineData("exposure CAMPAIGN --html", "exposure.html")]
     [InlineData("model-check MODEL --replay", "replay.yaml")]
     public async Task A_command_can_be_repeated(string command, string name)
@@ -49,8 +66,56 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
 
         (await RunAsync(command, _folder[name])).Expect(first.Exit);
 
-        Assert.Equal(content, await File.ReadAllBytesAsync(_folder[name]));
+        // No checksum is recorded for another path, so only the content identifies the file.
+        var moved = _folder[$"moved-{name}"];
+        File.Move(_folder[name], moved);
+        (await RunAsync(command, moved)).Expect(first.Exit);
+
+        Assert.Equal(content, await File.ReadAllBytesAsync(moved));
         Assert.Single(Directory.GetFiles(_folder.Path));
+    }
+
+    [Fact]
+    public async Task The_output_of_another_run_replaces_an_unedited_file_without_a_copy()
+    {
+        var other = _folder["runs/other"];
+        await ConsoleRun.RunAsync(
+            "run", SmallRun.File, "--runs", _folder["runs"], "--id", "other", "--cells", "twap.window=5m");
+        string[] commands =
+        [
+            "export RUN --out", "export RUN --long --out", "export RUN --format parquet --out",
+            "export RUN --format json --out", "report RUN --format md --out", "report RUN --out",
+        ];
+        foreach (var (index, command) in commands.Index())
+        {
+            var file = _folder[$"output{index}"];
+            (await RunAsync(command, file)).Expect(ExitCode.Ok);
+            var first = await File.ReadAllBytesAsync(file);
+
+            (await RunAsync(command, file, other)).Expect(ExitCode.Ok);
+
+            Assert.NotEqual(first, await File.ReadAllBytesAsync(file));
+        }
+
+        Assert.Equal(commands.Length, Directory.GetFiles(_folder.Path).Length);
+    }
+
+    [Theory]
+    [InlineData("report RUN --format md --out", "post.md", "post-edited.md")]
+    [InlineData("report RUN --out", "page.html", "page-edited.html")]
+    [InlineData("export RUN --out", "cells.csv", "cells-edited.csv")]
+    [InlineData("model-check MODEL --replay", "replay.yaml", "replay-edited.yaml")]
+    public async Task An_edited_output_is_kept_and_named(string command, string name, string copy)
+    {
+        var first = await RunAsync(command, _folder[name]);
+        var written = await File.ReadAllTextAsync(_folder[name]);
+        await File.AppendAllTextAsync(_folder[name], "# my remark");
+
+        var second = (await RunAsync(command, _folder[name])).Expect(first.Exit);
+
+        Assert.Equal(written + "# my remark", await File.ReadAllTextAsync(_folder[copy]));
+        Assert.Equal(written, await File.ReadAllTextAsync(_folder[name]));
+        Assert.Contains(_folder[copy], second.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -102,7 +167,7 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
     {
         Skip.If(OperatingSystem.IsWindows(), "needs symbolic links");
         File.CreateSymbolicLink(_folder["bad.csv"], _folder.WriteRows("campaign.yaml", "campaign: mine"));
-        File.CreateSymbolicLink(_folder["good.csv"], _folder.WriteRows("target.csv", "old"));
+        File.CreateSymbolicLink(_folder["good.csv"], _folder.WriteRows("target.csv", OldExport));
 
         (await RunAsync("export RUN --out", _folder["bad.csv"])).Expect(ExitCode.Usage);
         (await RunAsync("export RUN --out", _folder["good.csv"])).Expect(ExitCode.Ok);
@@ -112,7 +177,7 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
     }
 
     [SkippableTheory]
-    [InlineData("old")]
+    [InlineData(OldExport)]
     [InlineData("")]
     public async Task A_replaced_file_keeps_its_mode_and_its_neighbours(string content)
     {
@@ -156,11 +221,11 @@ public sealed class OutputFileTests(SmallRun run) : IDisposable
         Assert.Equal(0, new FileInfo(_folder["pipe"]).Length);
     }
 
-    private Task<CliResult> RunAsync(string command, string file) => ConsoleRun.RunAsync(
+    private Task<CliResult> RunAsync(string command, string file, string? folder = null) => ConsoleRun.RunAsync(
     [
         .. command.Split(' ').Select(word => word switch
         {
-            "RUN" => run.Run,
+            "RUN" => folder ?? run.Run,
             "MODEL" => Model,
             "CAMPAIGN" => SmallRun.File,
             _ => word,

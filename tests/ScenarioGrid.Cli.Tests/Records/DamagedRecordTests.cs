@@ -125,19 +125,6 @@ public sealed class DamagedRecordTests(SmallRun small) : IDisposable
         Assert.DoesNotContain("original", shown.Out, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task An_export_does_not_replace_the_state_of_a_cluster()
-    {
-        var run = new RunCopy(small, _folder.Path);
-        string[] export = ["export", run.Folder, "--format", "json", "--out", _folder["cluster.json"]];
-        File.WriteAllText(_folder["cluster.json"], "{}");
-        (await ConsoleRun.RunAsync(export)).Expect(ExitCode.Ok);
-
-        File.WriteAllText(_folder["store.password"], "invented");
-
-        Assert.Contains("belongs to a cluster", (await ConsoleRun.RunAsync(export)).Expect(ExitCode.Usage).Error);
-    }
-
     [Theory]
     [InlineData("show RUN")]
     [InlineData("export RUN")]

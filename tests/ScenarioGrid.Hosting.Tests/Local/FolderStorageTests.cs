@@ -115,6 +115,20 @@ public sealed class FolderStorageTests : IDisposable
         Assert.Null(StateFolder.ReadAccess(path));
     }
 
+    [Theory]
+    [InlineData("tokens")]
+    [InlineData("access")]
+    public void A_folder_does_not_become_a_state_folder_at_the_cost_of_a_file(string name)
+    {
+        var path = Directory.CreateDirectory(Path.Combine(_folder, "project")).FullName;
+        var file = Path.Combine(path, name);
+        File.WriteAllText(file, "mine");
+
+        Assert.Throws<IOException>(() => StateFolder.TryLock(path));
+
+        Assert.Equal([file], Directory.GetFiles(path));
+    }
+
     private static ReminderEntry CreateReminder() => new()
     {
         GrainId = Grain,

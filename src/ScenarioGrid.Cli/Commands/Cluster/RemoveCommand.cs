@@ -11,6 +11,8 @@ namespace ScenarioGrid.Cli.Commands.Cluster;
 /// <summary>The <c>rm</c> command: deletes local runs, or campaigns on a cluster.</summary>
 internal static class RemoveCommand
 {
+    private const int MaxNamesShown = 10;
+
     public static Command Create()
     {
         var names = new Argument<string[]>("run")
@@ -56,7 +58,8 @@ internal static class RemoveCommand
                 return ExitCode.Interrupted;
             }
 
-            RequireUnlocked(path);
+            // The folder may have changed while the question was open.
+            RequireRemovable(path);
             Directory.Delete(path, recursive: true);
             Terminal.WriteLine($"removed {path}");
         }
@@ -64,7 +67,7 @@ internal static class RemoveCommand
         return ExitCode.Ok;
     }
 
-    /// <summary>Returns the folder that an argument names exactly, if it contains a run and no other project.</summary>
+    /// <summary>Returns the folder that an argument names exactly, if it contains a run and nothing else.</summary>
     private static string FindRun(string root, string name)
     {
         var isPath = CommonOptions.IsPath(name);
@@ -76,21 +79,27 @@ internal static class RemoveCommand
         }
 
         var path = isPath ? name : Path.Combine(root, name);
-        var foreign = RunLayout.ListForeignEntries(path).ToList();
 
-        // A run with a damaged manifest is recognised by its id, and by having no file that a run does not write.
-        var isDamagedRun = !isPath && foreign.Count == 0 && File.Exists(Path.Combine(path, RunLayout.Manifest));
+        // A run with a damaged manifest is recognised by its id. Like any run, it must have no foreign file.
+        var isDamagedRun = !isPath && File.Exists(Path.Combine(path, RunLayout.Manifest));
         CommonOptions.Require(isDamagedRun || RunLayout.HasManifest(path),
             $"{path} is not a run folder: it has no {RunLayout.Manifest} of a run; nothing was deleted");
-        var project = foreign.OfType<DirectoryInfo>().FirstOrDefault();
-        CommonOptions.Require(project is null,
-            $"{path} contains the folder {project?.Name}, which is no part of the run; move it away first");
-        RequireUnlocked(path);
+        RequireRemovable(path);
         return path;
     }
 
-    private static void RequireUnlocked(string path) =>
+    /// <summary>Rejects a run that is being written, or that contains work of its user.</summary>
+    private static void RequireRemovable(string path)
+    {
         CommonOptions.Require(!RunFolder.IsLocked(path), $"{path} is being written by another process right now");
+        var contents = RunContents.Open(path);
+        var edited = contents.ListEditedFiles().Select(file => $"{file} (edited)");
+        string[] names = [.. contents.ListForeignEntries(), .. edited];
+        var others = names.Length > MaxNamesShown ? " and more" : "";
+        CommonOptions.Require(names.Length == 0,
+            $"{path} was not deleted, because the run did not write {string.Join(", ", names.Take(MaxNamesShown))}"
+            + $"{others}; move or delete {(names.Length == 1 ? "it" : "them")} first");
+    }
 
     private static async Task<int> RemoveRemoteAsync(
         ClusterAddress address, string[] names, bool isConfirmed, CancellationToken stop)

@@ -37,7 +37,12 @@ internal static class BalanceCommand
         CommonOptions.AddTo(command, id, output);
         command.SetAction(async (parsed, stop) =>
         {
-            CommonOptions.CheckName(parsed.GetValue(id));
+            if (parsed.GetValue(id) is { } name)
+            {
+                CommonOptions.CheckName(name);
+                RunFolder.CheckFreeId(parsed.GetValue(search.Runs)!, name);
+            }
+
             var campaign = await input.ReadAsync(parsed, stop);
             CommonOptions.Require(
                 RobustSearch.AppliesTo(campaign),

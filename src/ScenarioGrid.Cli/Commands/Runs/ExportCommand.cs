@@ -47,7 +47,7 @@ internal static class ExportCommand
             CommonOptions.Require(!parsed.GetValue(isLong) || chosen != "parquet", "--long writes csv, json or jsonl");
             var terminal = new Terminal(noColor: true);
             var record = await run.ReadAsync(parsed, terminal, stop);
-            var output = OutputFile.Reserve(file, OutputKind.FromFormat(chosen), to.Name, record.Manifest.ListInputs());
+            var output = OutputFile.Reserve(file, OutputKind.FromFormat(chosen), to.Name);
             var final = await RecordedResults.OpenAsync(record);
             var results = final.ReadAsync(stop).ToBlockingEnumerable(stop);
             Action<RecordedResults, IEnumerable<CellResult>, string, TextWriter> write =

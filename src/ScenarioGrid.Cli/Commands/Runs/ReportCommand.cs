@@ -42,8 +42,7 @@ internal static class ReportCommand
             var ownFile = Path.Combine(record.Folder, writer.FileName);
             var copy = parsed.GetValue(to) is { } file
                 && (file == "" || Path.GetFullPath(file) != Path.GetFullPath(ownFile))
-                ? OutputFile.Reserve(
-                    file, OutputKind.FromFormat(parsed.GetValue(format)!), to.Name, record.Manifest.ListInputs())
+                ? OutputFile.Reserve(file, OutputKind.FromFormat(parsed.GetValue(format)!), to.Name)
                 : null;
             record = parsed.GetValue(map) ? await AddMapAsync(record, terminal, stop) : record;
             var view = await Cancellable.RunAsync(() => new RunViews(record).GetAsync(writer, stop), stop);
@@ -70,19 +69,16 @@ internal static class ReportCommand
         var isFree = !record.Manifest.IsFinished || (record.Manifest.Files is not null && !File.Exists(path));
         CommonOptions.Require(view.Origin != ViewOrigin.Plain || isFree,
             $"only a plain summary could replace {path}; write it to another file with --out");
-        if (view.Origin == ViewOrigin.Stored)
-        {
-            Terminal.WriteLine(path);
-        }
-        else if (view.Origin == ViewOrigin.Derived && record.Manifest is { IsFinished: true, Files: not null })
+        if (view.Origin == ViewOrigin.Derived && record.Manifest is { IsFinished: true, Files: not null })
         {
             record.Amend(view.File);
-            Terminal.WriteLine(path);
         }
-        else
+        else if (view.Origin != ViewOrigin.Stored)
         {
-            OutputFile.InOwnFolder(path).WriteAndPrintPath(view.File.Write);
+            record.SaveUnlisted(view.File);
         }
+
+        Terminal.WriteLine(path);
     }
 
     /// <summary>Adds the stress map unless the run has one, and returns the record with it.</summary>

@@ -15,7 +15,9 @@ internal sealed class SearchOptions
 {
     private readonly Option<bool> _noColor = CommonOptions.NoColor();
 
-    public Option<string?> Cluster { get; } = ClusterOption.Create();
+    public Option<string?> Cluster { get; } = ClusterOption.Create(
+        "Cluster that computes, or none (default: SCENARIOGRID_CLUSTER, a running local cluster, or else this "
+        + "process)");
 
     public Option<string> Runs { get; } = CommonOptions.Runs();
 
@@ -59,10 +61,14 @@ internal sealed class SearchOptions
         var terminal = new Terminal(parsed.GetValue(_noColor));
         try
         {
-            if (parsed.GetValue(Cluster) is { } address)
+            if (ClusterOption.Find(parsed.GetValue(Cluster)) is { } address)
             {
-                await using var link = await ClusterConnection.OpenAsync(
-                    ClusterOption.GetRequired(address), terminal, stop);
+                if (parsed.GetValue(Cluster) is null)
+                {
+                    terminal.WriteMessage($"using the cluster at {address}; to compute here, add --cluster none");
+                }
+
+                await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
                 return await analyse(SearchGrid.FromCluster(link, campaign.Catalog), terminal);
             }
 

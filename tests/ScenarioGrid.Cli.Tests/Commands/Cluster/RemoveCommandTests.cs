@@ -29,10 +29,13 @@ public sealed class RemoveCommandTests(SmallRun run) : IDisposable
     }
 
     [Fact]
-    public async Task A_complete_id_and_the_path_of_a_run_are_deleted_with_their_exports()
+    public async Task A_complete_id_and_the_path_of_a_run_are_deleted_with_what_programs_leave()
     {
         var second = CreateRun("base-2");
-        File.WriteAllText(Path.Combine(CreateRun("base"), "export.csv"), "cell,");
+        var first = CreateRun("base");
+        string[] leftovers =
+            [".DS_Store", "cells/Thumbs.db", "cells/part-1.parquet.partial", "report.html.ab1defgh.xyz.partial"];
+        Array.ForEach(leftovers, name => File.WriteAllText(Path.Combine(first, name), "left"));
         var kept = CreateRun("base-3");
 
         (await RemoveAsync("base", second, second + "/")).Expect(ExitCode.Ok);
@@ -64,6 +67,41 @@ public sealed class RemoveCommandTests(SmallRun run) : IDisposable
         Assert.Contains(name, (await RemoveAsync("published")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
 
         Assert.True(Directory.Exists(inner.FullName));
+    }
+
+    [Theory]
+    [InlineData("notes.md")]
+    [InlineData("notes.partial")]
+    [InlineData("tables/book.csv")]
+    [InlineData("cells/analysis.ipynb")]
+    [InlineData("summary.md")]
+    [InlineData("report.html")]
+    [InlineData("campaign.yaml")]
+    public async Task A_run_with_an_added_or_edited_file_is_kept_until_that_is_gone(string name)
+    {
+        var other = CreateRun("other");
+        var file = Path.Combine(CreateRun("q4"), name);
+        Directory.CreateDirectory(Path.GetDirectoryName(file)!);
+        File.AppendAllText(file, "mine");
+
+        var refused = (await RemoveAsync("other", "q4")).Expect(ExitCode.Usage);
+
+        Assert.Contains(name, Assert.Single(refused.ErrorLines), StringComparison.Ordinal);
+        Assert.EndsWith("mine", File.ReadAllText(file), StringComparison.Ordinal);
+        Assert.True(Directory.Exists(other));
+        File.Delete(file);
+        (await RemoveAsync("other", "q4")).Expect(ExitCode.Ok);
+    }
+
+    [Fact]
+    public async Task A_run_into_which_its_user_has_exported_is_kept()
+    {
+        var export = Path.Combine(CreateRun("q4"), "board.csv");
+        (await ConsoleRun.RunAsync("export", run.Run, "--out", export)).Expect(ExitCode.Ok);
+
+        Assert.Contains("board.csv", (await RemoveAsync("q4")).Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+
+        Assert.True(File.Exists(export));
     }
 
     [Fact]

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Tests.Connection;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Models;
 using ScenarioGrid.Runs;
 
@@ -17,8 +19,8 @@ public class SearchCommandTests(SmallRun run)
     {
         using var folder = new TempFolder();
 
-        var ended = (await ConsoleRun.RunAsync("balance", SmallRun.File, "--runs", folder.Path, "--id", "found"))
-            .Expect(ExitCode.Ok);
+        var ended = (await ConsoleRun.RunAsync(
+            "balance", SmallRun.File, "--runs", folder.Path, "--id", "found", "--cluster", "none")).Expect(ExitCode.Ok);
 
         Assert.Contains("the whole grid: 12 configurations", ended.Error, StringComparison.Ordinal);
         Assert.DoesNotContain(RunHints.SearchCaveat, ended.Error, StringComparison.Ordinal);
@@ -31,6 +33,29 @@ public class SearchCommandTests(SmallRun run)
         var found = await ReadRecommendationAsync(folder.Path, "found");
         var exhaustive = await ReadRecommendationAsync(run.Root, "done");
         Assert.Equal(exhaustive, found);
+    }
+
+    [Fact]
+    public async Task A_taken_id_is_refused_before_the_search()
+    {
+        var ended = await ConsoleRun.RunAsync("balance", SmallRun.File, "--runs", run.Root, "--id", "done");
+
+        var message = Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines);
+        Assert.Contains($"{run.Run} exists", message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_search_uses_the_cluster_of_the_environment()
+    {
+        using var folder = new TempFolder();
+        await using var cluster = await FakeCluster.StartAsync();
+        cluster.Service.OnSubmit = _ => throw new GridException(GridErrorCode.Forbidden, "not today");
+
+        using var search = CliProcess.StartWith(
+            new() { ["SCENARIOGRID_CLUSTER"] = cluster.Address }, "balance", SmallRun.File, "--runs", folder.Path);
+
+        Assert.Contains("not today", (await search.WaitForExitAsync()).Error, StringComparison.Ordinal);
     }
 
     /// <summary>An independent model of the bridge passes 87 configurations, all within these bounds.</summary>
