@@ -49,7 +49,7 @@ cmp "runs/$id/decision.bin" runs/alone/decision.bin
 # An adaptive search gives the same result on the cluster as in a single process.
 design=("$root/bench/lending-design.yaml" --paths 16 --set extraPaths=256 --set scenario.horizon=13h)
 ignore_verdict grid balance "${design[@]}" --id searched --cluster local >/dev/null 2>&1
-ignore_verdict grid balance "${design[@]}" --id searched-alone >/dev/null 2>&1
+ignore_verdict grid balance "${design[@]}" --id searched-alone --cluster none >/dev/null 2>&1
 hash() { sed -n 's/.*"resultHash": "\([0-9a-f]*\)".*/\1/p' "runs/$1/manifest.json"; }
 test -n "$(hash searched)"
 test "$(hash searched)" = "$(hash searched-alone)"
