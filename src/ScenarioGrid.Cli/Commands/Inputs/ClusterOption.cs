@@ -41,6 +41,21 @@ internal static class ClusterOption
             ? LocalCluster.FindAddress(ClusterFolder.Default)
             : FindSpecified(flag);
 
+    /// <summary>Returns the cluster that keeps the instances and monitors, or null if the state folder does.</summary>
+    /// <exception cref="CommandException">None is specified, and the cluster of this folder is stopped.</exception>
+    public static ClusterAddress? FindRegistry(string? flag)
+    {
+        var address = Find(flag);
+
+        // The password is created with the store, and outlasts 'cluster down' as the data does.
+        var folder = ClusterFolder.Default;
+        return address is null && string.IsNullOrEmpty(GetSpecified(flag)) && File.Exists(folder.PasswordFile)
+            ? throw new CommandException(ExitCode.NotFound,
+                $"the cluster in {folder.Path}, which keeps this folder's instances and monitors, is stopped; start it "
+                + "with 'scenariogrid cluster up', or add '--cluster none' to use the separate state folder")
+            : address;
+    }
+
     /// <summary>Returns the cluster specified by the option or the environment variable, or null.</summary>
     public static ClusterAddress? FindSpecified(string? flag) =>
         GetSpecified(flag) is { Length: > 0 } text && text != ClusterAddress.None ? LocalCluster.Resolve(text) : null;

@@ -11,7 +11,7 @@ namespace ScenarioGrid.Cli.Commands.Inputs;
 internal sealed class RegistryOptions(Option<string?>? runCluster = null)
 {
     private readonly Option<string?> _cluster = runCluster ?? ClusterOption.Create(
-        "Cluster with the registered instances, or none (default: SCENARIOGRID_CLUSTER, a running local cluster, "
+        "Cluster with the registered instances, or none (default: SCENARIOGRID_CLUSTER, this folder's cluster, "
         + "or else the state folder)");
 
     private readonly Option<string?> _state = new("--state")
@@ -64,7 +64,7 @@ internal sealed class RegistryOptions(Option<string?>? runCluster = null)
             return null;
         }
 
-        return ClusterOption.Find(cluster) is { } address
+        return ClusterOption.FindRegistry(cluster) is { } address
             ? new MonitoringConnection(await ClusterConnection.OpenAsync(address, new Terminal(noColor: true), stop))
             : null;
     }

@@ -6,6 +6,7 @@ using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.LocalMonitors;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Hosting.Local;
@@ -55,7 +56,7 @@ internal static class UiCommand
             CommonOptions.Require(server.DataFolder is null || Directory.Exists(server.DataFolder),
                 $"there is no folder {server.DataFolder}");
             CommonOptions.Require(parsed.GetValue(state) is not "", "--state needs the name of a folder");
-            if (parsed.GetValue(cluster) is { } address)
+            if (parsed.GetValue(cluster) is { } address and not ClusterAddress.None)
             {
                 CommonOptions.Require(parsed.GetValue(state) is null && parsed.GetValue(connections) is null,
                     "--state and --connections-file apply to local monitors; omit them with --cluster");
