@@ -43,6 +43,7 @@ public sealed class RegistrySource(IRegistryService registry, Caller caller) : I
             {
                 Venues = ListVenues(reference.Name, content),
                 DataTime = snapshot.Summary.DataTime,
+                Scope = new VenueScope(content.FindChain(), content.Asset),
             };
         }
         catch (GridException e)

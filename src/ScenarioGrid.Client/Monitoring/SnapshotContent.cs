@@ -41,6 +41,22 @@ public sealed record SnapshotContent(
     /// <summary>The registered names of a router's venues. A later snapshot that omits them keeps them.</summary>
     [Id(9)]
     public string[]? Venues { get; init; }
+
+    /// <summary>Returns the name of the block's chain, or else the stated one, or null.</summary>
+    public string? FindChain() => Block?.ChainId switch
+    {
+        null => Chain,
+        1 => "ethereum",
+        10 => "optimism",
+        56 => "bnb",
+        100 => "gnosis",
+        137 => "polygon",
+        8453 => "base",
+        42161 => "arbitrum",
+        43114 => "avalanche",
+        59144 => "linea",
+        var id => FormattableString.Invariant($"chain-{id}"),
+    };
 }
 
 /// <summary>The block at which a snapshot was read.</summary>

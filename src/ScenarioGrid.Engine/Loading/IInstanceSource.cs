@@ -34,6 +34,9 @@ public sealed record ResolvedInstance(
 
     /// <summary>The time that the data describes, as of which a fixed version of a router has its venues.</summary>
     public DateTimeOffset? DataTime { get; init; }
+
+    /// <summary>The chain and the asset that the snapshot states.</summary>
+    public VenueScope Scope { get; init; }
 }
 
 /// <summary>The error for a reference to an instance or a snapshot that does not exist.</summary>

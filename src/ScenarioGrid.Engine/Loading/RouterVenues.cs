@@ -35,6 +35,8 @@ public static class RouterVenues
     }
 
     /// <summary>Returns a campaign in which each registered router without its own list names its venues.</summary>
+    /// <remarks>A venue of another chain or asset is declared, but not listed. The references of a monitor therefore
+    /// depend only on the version of the router.</remarks>
     /// <param name="root">The campaign.</param>
     /// <param name="snapshots">The snapshots that have been read. Routers without one are left as they are.</param>
     /// <param name="catalog">The component kinds.</param>
@@ -55,9 +57,12 @@ public static class RouterVenues
             var asOf = reference.Version is null ? reference.AsOf : snapshot.DataTime;
             var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
             var names = new SpecList(null, Slot, router.File, router.Line, router.Column);
-            foreach (var venue in snapshot.Venues.Select(name => new InstanceReference(name, AsOf: asOf)))
+            var venues = snapshot.Venues.Select(name => new InstanceReference(name, AsOf: asOf)).ToList();
+            var scope = snapshot.Scope.Complete(venues.Select(venue => FindScope(root, venue, snapshots)));
+            List<Adjustment> omissions = [];
+            foreach (var venue in venues)
             {
-                var name = FindDeclared(root, venue.Name);
+                var name = FindDeclared(root, venue.Name)?.Key;
                 if (name is null)
                 {
                     name = InstanceNames.Derive(venue.Name.Split(':')[^1], "instance-");
@@ -65,18 +70,38 @@ public static class RouterVenues
                     changes[ScenarioTree.InstancePrefix + name] = Declare(root, venue, snapshots, place);
                 }
 
-                names.Append(CreateText(router, name));
+                if (scope.DescribeMismatch(FindScope(root, venue, snapshots)) is { } mismatch)
+                {
+                    omissions.Add(new Adjustment($"{entry.Key} leaves out {venue.Name}, because {mismatch}"));
+                }
+                else
+                {
+                    names.Append(CreateText(router, name));
+                }
+            }
+
+            if (omissions.Count == venues.Count)
+            {
+                problems.Add(router, Code, $"{omissions[0].Text}, and has no venue left; push the router with venues "
+                    + $"of its chain and asset, or set {entry.Key}.{Slot}");
             }
 
             changes[$"{ScenarioTree.InstancePrefix}{entry.Key}.{Slot}"] = names;
-            root = CampaignOverrides.Copy(root, changes);
+            root = CampaignAdjustments.Record(CampaignOverrides.Copy(root, changes), omissions);
         }
 
         return root;
     }
 
-    private static string? FindDeclared(SpecMap root, string registeredName) => FindEntries(root)
-        .FirstOrDefault(entry => Read((SpecMap)entry.Value, new DiagnosticBag())?.Name == registeredName)?.Key;
+    private static SpecEntry? FindDeclared(SpecMap root, string registeredName) => FindEntries(root)
+        .FirstOrDefault(entry => Read((SpecMap)entry.Value, new DiagnosticBag())?.Name == registeredName);
+
+    /// <summary>Returns the scope of a venue, in the version that the campaign declares if it does.</summary>
+    private static VenueScope FindScope(SpecMap root, InstanceReference venue, FetchedSnapshots snapshots)
+    {
+        var declared = FindDeclared(root, venue.Name)?.Value is SpecMap map ? Read(map, new DiagnosticBag()) : null;
+        return snapshots.Find(declared ?? venue)?.Scope ?? default;
+    }
 
     /// <summary>Creates the reference to a venue. A venue of that name in the campaign gives only its slots.</summary>
     private static SpecMap Declare(SpecMap root, InstanceReference venue, FetchedSnapshots snapshots, Place place)

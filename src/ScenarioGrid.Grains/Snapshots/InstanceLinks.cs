@@ -16,22 +16,8 @@ internal sealed partial record InstanceLinks(
 {
     private const int MaxAddresses = 256;
 
-    /// <summary>The usual names of chains, by their EIP-155 id.</summary>
-    private static readonly Dictionary<long, string> ChainNames = new()
-    {
-        [1] = "ethereum",
-        [10] = "optimism",
-        [56] = "bnb",
-        [100] = "gnosis",
-        [137] = "polygon",
-        [8453] = "base",
-        [42161] = "arbitrum",
-        [43114] = "avalanche",
-        [59144] = "linea",
-    };
-
     public static InstanceLinks From(SnapshotContent content) =>
-        new(NameChain(content.Block) ?? content.Chain, content.Asset, content.QuoteAsset);
+        new(content.FindChain(), content.Asset, content.QuoteAsset);
 
     /// <exception cref="GridException">INVALID.</exception>
     public static void Check(SnapshotContent content, InstanceCategory category)
@@ -71,10 +57,6 @@ internal sealed partial record InstanceLinks(
             QuoteAsset = Keep(QuoteAsset, content.QuoteAsset, "quote asset"),
         };
     }
-
-    private static string? NameChain(SnapshotBlock? block) => block is null
-        ? null
-        : ChainNames.GetValueOrDefault(block.ChainId, FormattableString.Invariant($"chain-{block.ChainId}"));
 
     [GeneratedRegex(@"\A[a-z][a-z0-9-]{0,31}\z")]
     private static partial Regex ChainPattern();

@@ -1,6 +1,5 @@
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Loading;
 
 namespace ScenarioGrid.Grains.Snapshots;
@@ -19,8 +18,8 @@ internal sealed class RouterAnswers
     {
         _router = router;
         _quotes = quotes;
-        var asset = content.Asset ?? quotes.Select(quote => quote?.Asset).FirstOrDefault(symbol => symbol is not null);
-        Venues = [.. (content.Venues ?? []).Zip(quotes, (name, quote) => Describe(name, quote, asset, now))];
+        var scope = new VenueScope(content.FindChain(), content.Asset).Complete(quotes.Select(GetScope));
+        Venues = [.. (content.Venues ?? []).Zip(quotes, (name, quote) => Describe(name, quote, scope, now))];
     }
 
     /// <summary>The venues, with the reasons why any is left out or stale.</summary>
@@ -47,14 +46,15 @@ internal sealed class RouterAnswers
         return legs;
     }
 
-    private static RouterVenue Describe(string name, VenueQuote? quote, string? asset, DateTimeOffset now)
+    private static VenueScope GetScope(VenueQuote? quote) => new(quote?.Status.Chain, quote?.Asset);
+
+    private static RouterVenue Describe(string name, VenueQuote? quote, VenueScope scope, DateTimeOffset now)
     {
         var obstacle = quote switch
         {
             null => "it is not a registered venue with a snapshot",
             { Outputs: null } => "its depth depends on other instances, so only a campaign gives it",
-            { Asset: { } own } when !AssetSymbols.IsSameOrWrapped(own, asset!) => $"it trades {own}, not {asset}",
-            _ => null,
+            _ => scope.DescribeMismatch(GetScope(quote)),
         };
         var staleness = quote?.Status switch
         {
