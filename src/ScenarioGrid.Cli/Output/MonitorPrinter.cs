@@ -60,13 +60,21 @@ internal static class MonitorPrinter
             terminal.WriteParagraph(StyledText.Bold("History"));
             terminal.WriteTable(
                 ["entry", "time", "event", "status", "run", "alerts"], history.Select(CreateHistoryRow));
+            foreach (var entry in history.Where(IsNotSimulated))
+            {
+                terminal.WriteItem($"Entry {Format(entry.Number)}: ", entry.Reason);
+            }
         }
     }
+
+    private static bool IsNotSimulated(MonitorEntry entry) =>
+        entry is { Kind: MonitorEntryKind.Skipped } or { Kind: MonitorEntryKind.Evaluation, Run: null };
 
     private static void PrintEvaluation(MonitorEntry evaluation, bool isCurrent, Terminal terminal)
     {
         Terminal.WriteLine();
-        var entry = $"entry {Format(evaluation.Number)}, run {evaluation.Run}, {TimeText.Format(evaluation.Time)}";
+        var run = IsNotSimulated(evaluation) ? "not simulated" : $"run {evaluation.Run}";
+        var entry = $"entry {Format(evaluation.Number)}, {run}, {TimeText.Format(evaluation.Time)}";
         terminal.WriteParagraph(StyledText.Bold($"Latest evaluation: {entry}"));
         terminal.WriteTable(
             ["limit", "value", "case", "verdict"], evaluation.Limits.Select(limit => CreateLimitRow(limit, isCurrent)));

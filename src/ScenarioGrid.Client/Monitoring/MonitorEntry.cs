@@ -40,7 +40,7 @@ public sealed record MonitorEntry(
     [Id(8)]
     public MonitorInput[] Inputs { get; init; } = [];
 
-    /// <summary>The results of the limits, in the order of the campaign. Only an evaluation has them.</summary>
+    /// <summary>The results of the limits in the campaign's order. Without a run, it has the exact ones.</summary>
     [Id(9)]
     public LimitReading[] Limits { get; init; } = [];
 

@@ -23,8 +23,9 @@ internal sealed class CampaignRuns(
 
     /// <inheritdoc/>
     /// <remarks>Binding a campaign and reading its results take time, so they use the owner's queue.</remarks>
-    public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) =>
-        queue.RunAsync(monitor.Owner, () => AdvanceInQueueAsync(monitor, run));
+    public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) => run.IsExactOnly
+        ? queue.RunWithinBudgetAsync(monitor.Owner, () => JudgeExactlyAsync(monitor, run))
+        : queue.RunAsync(monitor.Owner, () => AdvanceInQueueAsync(monitor, run));
 
     public async Task<bool> IsDisputedAsync(MonitorRecord monitor, string run) =>
         await Connect(monitor).Client.FindAsync(run) is { Status: RunStatus.Disputed };
@@ -83,6 +84,9 @@ internal sealed class CampaignRuns(
             : RunSummaries.DescribeEvaluation(assessment, state);
     }
 
+    private static RunProgress.Failed Reject(GridException error) =>
+        new($"the campaign was rejected: {error.Message}", Exists: false);
+
     private static bool IsPermanent(Exception exception) => exception is GridException
     {
         Code: GridErrorCode.Invalid or GridErrorCode.Conflict or GridErrorCode.TableMissing
@@ -109,6 +113,18 @@ internal sealed class CampaignRuns(
             : 0;
         return await memory.RunAsync(
             monitor.Owner, keptBytes, () => ReadAsync(cluster, status, run), CancellationToken.None);
+    }
+
+    private async Task<RunProgress> JudgeExactlyAsync(MonitorRecord monitor, PlannedRun run)
+    {
+        try
+        {
+            return ExactVerdict.Judge(await BindAsync(monitor, run));
+        }
+        catch (GridException e) when (IsPermanent(e))
+        {
+            return Reject(e);
+        }
     }
 
     private RemoteCluster Connect(MonitorRecord monitor) => new(service, monitor.GetCaller(), "the cluster", catalog);
@@ -158,7 +174,7 @@ internal sealed class CampaignRuns(
         }
         catch (GridException e) when (IsPermanent(e))
         {
-            return new RunProgress.Failed($"the campaign was rejected: {e.Message}", Exists: false);
+            return Reject(e);
         }
 
         return await ReadAsync(cluster, await cluster.Client.GetStatusAsync(run.Id), run);

@@ -157,7 +157,7 @@ internal sealed class MonitorProcess
         status = status with
         {
             DataTime = evaluated is null ? null : MonitorRules.FindOldest(evaluated).DataTime,
-            ActiveRun = monitor.Evaluation?.Id,
+            ActiveRun = monitor.Evaluation is { IsExactOnly: false } run ? run.Id : null,
             ActiveSweep = monitor.Sweep?.Id,
             UndeliveredAlerts = monitor.CountPending(),
         };
@@ -189,8 +189,9 @@ internal sealed class MonitorProcess
         var read = _stored.Value!;
         var observed = await _services.Inputs.ObserveAsync(read);
         var monitor = await UpdateAsync(current => current.Definition.Text == read.Definition.Text
-            ? current.Observe(observed).RecordState(Now).PlanEvaluation(Now)
+            ? current.Observe(observed).RecordState(Now)
             : current);
+        monitor = monitor.NeedsEvaluation(Now) ? await PlanEvaluationAsync(monitor) : monitor;
         TimeSpan? delay = null;
         if (monitor.Evaluation is { } run)
         {
@@ -206,6 +207,15 @@ internal sealed class MonitorProcess
         return delay ?? (untilDue > TimeSpan.Zero && untilDue < _services.Options.MinInterval ? untilDue : null);
     }
 
+    private async Task<MonitorRecord> PlanEvaluationAsync(MonitorRecord read)
+    {
+        var step = await SnapshotQueue.FindNextAsync(read, _services.Inputs);
+        bool IsUnchanged(MonitorRecord current) =>
+            current.Observed == read.Observed && current.GetPosition() == read.GetPosition();
+        return await UpdateAsync(current =>
+            IsUnchanged(current) && current.NeedsEvaluation(Now) ? current.PlanEvaluation(step, Now) : current);
+    }
+
     private async Task<TimeSpan> AdvanceEvaluationAsync(MonitorRecord monitor, PlannedRun run)
     {
         switch (await AdvanceRunAsync(monitor, run, _services.Options.MaxRunTime))
@@ -215,11 +225,7 @@ internal sealed class MonitorProcess
             case RunProgress.Completed completed:
                 var changes = await DescribeChangesAsync(monitor, run);
                 var readings = await Task.WhenAll(run.Inputs.Select(item => _services.Inputs.ReadAsync(monitor, item)));
-                await UpdateAsync(run, current =>
-                {
-                    var (reviewed, outcome) = current.Review(completed, readings);
-                    return reviewed.CompleteEvaluation(outcome, changes, Now);
-                });
+                await UpdateAsync(run, current => current.RecordOutcome(completed, readings, changes, Now));
                 break;
             case RunProgress.Failed failed:
                 await UpdateAsync(run, current => current.FailEvaluation(failed, _services.Options, Now));
@@ -264,14 +270,18 @@ internal sealed class MonitorProcess
 
     private async Task<string[]> DescribeChangesAsync(MonitorRecord monitor, PlannedRun run)
     {
-        var pairs = (monitor.LastEvaluation?.Inputs ?? []).Zip(run.Inputs)
-            .Where(pair => pair.First.Instance == pair.Second.Instance && pair.First.Version != pair.Second.Version);
+        var before = monitor.LastEvaluation?.Inputs ?? run.Inputs;
         var sentences = new List<(int Rank, string Text)>();
-        foreach (var (from, to) in pairs)
+        foreach (var to in run.Inputs.Where(input => !before.Any(input.IsSameSnapshot)).Distinct())
         {
-            var differences = await CompareAsync(monitor, from, to);
+            var from = Array.Find(before, input => input.Instance == to.Instance && input.IsFixed == to.IsFixed)
+                ?? Array.Find(before, input => input.Instance == to.Instance);
+            var differences = from is null ? ["it is a new input"] : await CompareAsync(monitor, from, to);
             sentences.AddRange(differences.Select((text, rank) => (rank, $"{to.Instance}: {text}")));
         }
+
+        var dropped = before.ExceptBy(run.Inputs.Select(input => input.Instance), input => input.Instance);
+        sentences.AddRange(dropped.Select(input => (0, $"{input.Instance}: it is no longer an input")));
 
         // Each instance lists its most important change first, so no instance displaces the others.
         var shown = sentences.OrderBy(sentence => sentence.Rank).Take(MaxChanges)

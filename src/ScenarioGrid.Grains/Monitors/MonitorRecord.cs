@@ -100,7 +100,7 @@ internal sealed record MonitorRecord
     [Id(18)]
     public DateTimeOffset? DueAt { get; init; }
 
-    /// <summary>The number of evaluations in a row that had no valid result.</summary>
+    /// <summary>The number of evaluations of the same snapshots in a row that had no valid result.</summary>
     [Id(19)]
     public int FailedRuns { get; init; }
 
@@ -189,6 +189,15 @@ internal sealed record MonitorRecord
     [Id(40)]
     public long? ConfirmedEvaluation { get; init; }
 
+    /// <summary>The position in the queue, or null. <see cref="SnapshotQueue.GetPosition"/> gives it in any case.
+    /// </summary>
+    [Id(41)]
+    public QueuePosition? Position { get; init; }
+
+    /// <summary>The most evaluations without a simulation that may still follow, or null after one with it.</summary>
+    [Id(42)]
+    public int? RemainingSkips { get; init; }
+
     /// <summary>Returns the runs that must stay, and those that go first, when space is short.</summary>
     public MonitorRunList ListRuns()
     {
@@ -223,7 +232,12 @@ internal sealed record Observation(
 internal sealed record PlannedRun(
     [property: Id(0)] string Id,
     [property: Id(1)] MonitorInput[] Inputs,
-    [property: Id(2)] bool IsSweep);
+    [property: Id(2)] bool IsSweep)
+{
+    /// <summary>True if only the exact figures are judged, so that nothing is submitted.</summary>
+    [Id(3)]
+    public bool IsExactOnly { get; init; }
+}
 
 /// <summary>The verdict of a completed evaluation.</summary>
 /// <param name="Run">The id of the run.</param>

@@ -55,6 +55,7 @@ internal static class MonitorRules
         return monitor with
         {
             Observed = observed,
+            Position = monitor.GetPosition(),
             Result = monitor.Result is { } result ? result with { Inputs = Renew(result.Inputs) } : null,
             Evaluation = monitor.Evaluation is { } run ? run with { Inputs = Renew(run.Inputs) } : null,
         };
@@ -102,25 +103,6 @@ internal static class MonitorRules
             ? monitor
             : monitor with { Heartbeat = now };
 
-    /// <summary>Plans an evaluation of the newest snapshots if one is due and none is in progress.</summary>
-    public static MonitorRecord PlanEvaluation(this MonitorRecord monitor, DateTimeOffset now)
-    {
-        var inputs = monitor.Observed.Inputs;
-        var isDue = monitor.DueAt <= now || !HaveSameVersions(monitor.PlannedInputs, inputs);
-        if (!isDue || monitor.IsPaused || monitor.Evaluation is not null || monitor.Observed.Missing is not null)
-        {
-            return monitor;
-        }
-
-        return monitor with
-        {
-            Evaluation = new PlannedRun(GetNextRunId(monitor), inputs, IsSweep: false),
-            Runs = monitor.Runs + 1,
-            PlannedInputs = inputs,
-            DueAt = now + monitor.Definition.Interval,
-        };
-    }
-
     /// <summary>Records the result of the evaluation in progress, and plans a sweep if it is worse than the last.
     /// </summary>
     public static MonitorRecord CompleteEvaluation(
@@ -133,10 +115,9 @@ internal static class MonitorRules
         var events = NewsRules.Abridge([.. outcome.Headlines, .. worsening]);
         string[] headlines = [.. events, .. monitor.Interventions];
         var explanation = Shorten(string.Join("; ", headlines.Append(outcome.Summary)));
-        var next = monitor with
+        var next = monitor.EndEvaluation() with
         {
             Result = new MonitorResult(run.Id, outcome.Status, explanation, run.Inputs),
-            Evaluation = null,
             RunError = null,
             Outage = null,
             FailedRuns = 0,
@@ -146,7 +127,7 @@ internal static class MonitorRules
         var (state, reason) = AssessResult(next, now);
         var entry = next.CreateEntry(MonitorEntryKind.Evaluation, state, reason, now) with
         {
-            Run = run.Id,
+            Run = run.IsExactOnly ? null : run.Id,
             RunReason = outcome.Withheld ?? outcome.Reason,
             Inputs = run.Inputs,
             Limits = outcome.Limits,
@@ -163,9 +144,12 @@ internal static class MonitorRules
             LastEvaluation = entry,
             HeldVerdict = outcome.Withheld is null ? null : outcome.Reason,
         };
-        if (!isNews && state == monitor.State)
+
+        // Skipped snapshots only interrupt a pass.
+        var previous = monitor is { State: MonitorState.Pending, Result: not null } ? MonitorState.Pass : monitor.State;
+        if (!isNews && state == previous)
         {
-            return next with { RoutineRuns = [.. next.RoutineRuns, run.Id] };
+            return run.IsExactOnly ? next : next with { RoutineRuns = [.. next.RoutineRuns, run.Id] };
         }
 
         if (outcome.Status == RunStatus.Pass)
@@ -191,15 +175,14 @@ internal static class MonitorRules
         this MonitorRecord monitor, RunProgress.Failed failure, MonitoringOptions options, DateTimeOffset now)
     {
         var run = monitor.Evaluation!;
-        var next = monitor with
+        var next = monitor.EndEvaluation() with
         {
-            Evaluation = null,
             RunError = Shorten(failure.Reason),
             FailedRuns = monitor.FailedRuns + 1,
             DueAt = now + Backoff.GetDelay(monitor.FailedRuns + 1, options.MinInterval, MaxRetryDelay),
         };
         var existingRun = failure.Exists ? run.Id : null;
-        if (next.RunError == monitor.RunError)
+        if (next.RunError == monitor.RunError && monitor.FailedRuns > 0)
         {
             return next.Discard(existingRun);
         }
@@ -284,6 +267,7 @@ internal static class MonitorRules
             Campaign = updated.Campaign,
             HasSweep = updated.HasSweep,
             Observed = updated.Observed,
+            Position = monitor.GetPosition().MoveTo(updated.Observed.Inputs),
             LastSweep = null,
             Heartbeat = null,
             Breaches = [],
@@ -310,8 +294,23 @@ internal static class MonitorRules
         return next.Append(next.CreateEntry(MonitorEntryKind.StateChange, state, reason, now));
     }
 
-    public static MonitorRecord Resume(this MonitorRecord monitor, DateTimeOffset now) =>
-        monitor.IsPaused ? (monitor with { IsPaused = false, Outage = null }).RecordState(now) : monitor;
+    /// <summary>Ends a pause. The monitor continues with the newest snapshots.</summary>
+    public static MonitorRecord Resume(this MonitorRecord monitor, DateTimeOffset now)
+    {
+        if (!monitor.IsPaused)
+        {
+            return monitor;
+        }
+
+        var newest = monitor.Observed.Inputs;
+        var next = monitor.SkipTo(newest, "the monitor was paused", now) with
+        {
+            IsPaused = false,
+            Outage = null,
+            Position = new QueuePosition(newest, IsJudged: false),
+        };
+        return next.RecordState(now);
+    }
 
     /// <summary>Marks a run for cancellation and removal. Does nothing if the id is null.</summary>
     public static MonitorRecord Discard(this MonitorRecord monitor, string? run) =>
@@ -378,7 +377,7 @@ internal static class MonitorRules
         return monitor.Append(entry with { Inputs = sweep.Inputs }).Discard(sweep.Id) with { Sweep = null };
     }
 
-    private static MonitorEntry CreateEntry(
+    public static MonitorEntry CreateEntry(
         this MonitorRecord monitor, MonitorEntryKind kind, MonitorState state, string reason, DateTimeOffset now)
     {
         // An entry that repeats an earlier verdict must repeat its warnings too.
@@ -393,7 +392,7 @@ internal static class MonitorRules
     }
 
     /// <summary>Adds an entry to the history, and to the outbox if its state is news to the receivers.</summary>
-    private static MonitorRecord Append(this MonitorRecord monitor, MonitorEntry entry, bool alwaysAlerts = false)
+    public static MonitorRecord Append(this MonitorRecord monitor, MonitorEntry entry, bool alwaysAlerts = false)
     {
         var isNews = entry.State != monitor.AlertedState && entry.State != MonitorState.Pending;
         var next = monitor with
@@ -407,7 +406,7 @@ internal static class MonitorRules
         return isNews || alwaysAlerts ? next.Enqueue(entry, next.Definition.Webhooks) : next;
     }
 
-    private static string GetNextRunId(MonitorRecord monitor)
+    public static string GetNextRunId(MonitorRecord monitor)
     {
         // The name is cut so that the token and the number always fit into a valid name.
         const int MaxNameLength = 40;
@@ -416,8 +415,8 @@ internal static class MonitorRules
         return SafeName.AppendNumber(prefix, monitor.Runs + 1);
     }
 
-    private static bool HaveSameVersions(MonitorInput[] first, MonitorInput[] second) =>
-        first.Select(input => input.Version).SequenceEqual(second.Select(input => input.Version));
+    public static bool HaveSameVersions(MonitorInput[] first, MonitorInput[] second) =>
+        first.Length == second.Length && first.Zip(second).All(pair => pair.First.IsSameSnapshot(pair.Second));
 
     public static MonitorState ToState(RunStatus status) => status switch
     {

@@ -16,6 +16,13 @@ internal interface IMonitorInputs
     /// <summary>Reads the newest snapshot and the state of the refreshes of each instance.</summary>
     Task<Observation> ObserveAsync(MonitorRecord monitor);
 
+    /// <summary>Returns the stored versions of an instance from a number on, oldest first.</summary>
+    Task<StoredInput[]> ListVersionsAsync(MonitorRecord monitor, string instance, long firstVersion);
+
+    /// <summary>Returns earlier inputs with the venues that their routers name. One that they lack is as of a time.
+    /// </summary>
+    Task<MonitorInput[]> AddVenuesAsync(MonitorRecord monitor, MonitorInput[] inputs, DateTimeOffset time);
+
     /// <summary>Returns sentences that describe the differences between two snapshots of one instance.</summary>
     Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to);
 
@@ -32,6 +39,7 @@ internal interface IMonitorInputs
 internal interface IMonitorRuns
 {
     /// <summary>Submits a run unless the grid already has it, and returns its state.</summary>
+    /// <remarks>A run of the exact figures alone ends at once.</remarks>
     Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run);
 
     /// <summary>Returns true if silos have come to disagree on the results of a completed run.</summary>

@@ -14,6 +14,9 @@ internal sealed class RegistryInputs(
     /// </summary>
     private const int MaxMissedIntervals = 3;
 
+    /// <summary>The version of an input that has not been read yet.</summary>
+    private const int Unread = 0;
+
     private static readonly TimeSpan ImportAllowance = TimeSpan.FromMinutes(15);
 
     /// <summary>Returns the reason why the refreshes of an instance make its data stale, or null.</summary>
@@ -61,6 +64,50 @@ internal sealed class RegistryInputs(
         }
     }
 
+    public async Task<StoredInput[]> ListVersionsAsync(MonitorRecord monitor, string instance, long firstVersion)
+    {
+        List<SnapshotSummary> newestFirst = [];
+        try
+        {
+            SnapshotSummary[] page;
+            do
+            {
+                var before = newestFirst.LastOrDefault()?.Version;
+                page = await registry.ListSnapshotsAsync(instance, before, monitor.GetCaller());
+                newestFirst.AddRange(page.Where(snapshot => snapshot.Version >= firstVersion));
+            }
+            while (page is [.., var oldest] && oldest.Version > firstVersion);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.UnknownInstance)
+        {
+            // A venue can be removed once its router has dropped it.
+            return [];
+        }
+
+        newestFirst.Reverse();
+        return [.. newestFirst.Select(item => new StoredInput(ToInput(instance, item, isFixed: false), item.StoredAt))];
+    }
+
+    public async Task<MonitorInput[]> AddVenuesAsync(MonitorRecord monitor, MonitorInput[] inputs, DateTimeOffset time)
+    {
+        async Task<MonitorInput> ResolveAsync(MonitorInput input)
+        {
+            var versions = input.Version == Unread ? await ListVersionsAsync(monitor, input.Instance, 1) : [];
+            var version = Array.FindLast(versions, stored => stored.StoredAt <= time) ?? versions.FirstOrDefault();
+            return version?.Input ?? input;
+        }
+
+        try
+        {
+            return await Task.WhenAll((await ListInputsAsync(monitor, inputs)).Select(ResolveAsync));
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Invalid)
+        {
+            // The evaluation fails for the same reason, and records it.
+            return inputs;
+        }
+    }
+
     public async Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to)
     {
         var diff = await registry.DiffSnapshotsAsync(
@@ -94,20 +141,25 @@ internal sealed class RegistryInputs(
     private static IEnumerable<string> ListInstances(MonitorRecord monitor) =>
         monitor.Observed.Inputs.Select(input => input.Instance).Distinct();
 
-    /// <summary>Observes the venues that a router's new version names, and moves the subscriptions to them.</summary>
-    private async Task<Observation> FollowVenuesAsync(MonitorRecord monitor, MonitorInput[] inputs)
+    /// <summary>Returns an input for each reference, given the routers among some inputs. New ones are unread.
+    /// </summary>
+    private async Task<MonitorInput[]> ListInputsAsync(MonitorRecord monitor, MonitorInput[] inputs)
     {
         var fixedInputs = new Queue<MonitorInput>(inputs.Where(input => input.IsFixed));
         MonitorInput Match(InstanceReference reference) => reference.IsFixed
             ? fixedInputs.Dequeue()
-            : new MonitorInput(reference.Name.Split(':')[^1], 0, null, DateTimeOffset.UnixEpoch, IsFixed: false);
+            : new MonitorInput(reference.Name.Split(':')[^1], Unread, null, DateTimeOffset.UnixEpoch, IsFixed: false);
         var references = await campaigns.ListReferencesAsync(monitor, inputs);
-        var latest = await ObserveAsync(monitor, [.. references.Select(Match)]);
+        return references.Select(Match).ToArray().Replace(inputs);
+    }
+
+    /// <summary>Observes the venues that a router's new version names, and moves the subscriptions to them.</summary>
+    private async Task<Observation> FollowVenuesAsync(MonitorRecord monitor, MonitorInput[] inputs)
+    {
+        var latest = await ObserveAsync(monitor, await ListInputsAsync(monitor, inputs));
 
         // The list belongs to the versions that were read first, even if a router has changed again since.
-        MonitorInput Keep(MonitorInput input) =>
-            input.IsFixed ? input : Array.Find(inputs, old => !old.IsFixed && old.Instance == input.Instance) ?? input;
-        var observed = latest with { Inputs = Array.ConvertAll(latest.Inputs, Keep) };
+        var observed = latest with { Inputs = latest.Inputs.Replace(inputs) };
         var dropped = inputs.ExceptBy(observed.Inputs.Select(input => input.Instance), input => input.Instance);
         await SubscribeAsync(monitor with { Observed = observed });
         await UnsubscribeAsync(monitor with { Observed = new Observation([.. dropped]) });

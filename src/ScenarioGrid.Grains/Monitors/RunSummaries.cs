@@ -44,6 +44,16 @@ internal static class RunSummaries
         };
     }
 
+    /// <summary>Describes the limits on exact figures, given the reading of each by its index.</summary>
+    public static RunProgress.Completed DescribeExactLimits(
+        Campaign campaign, StatusReason reason, IEnumerable<KeyValuePair<int, Reading>> readings)
+    {
+        LimitReading[] limits = [.. readings.Select(reading => Read(campaign, reading.Key, reading.Value))];
+        var breaches = limits.Where(limit => limit.Verdict == Verdict.Fail).Select(Describe);
+        var otherwise = limits is [] ? "no limit is on an exact figure" : "the exact figures meet their limits";
+        return new RunProgress.Completed(reason, string.Join("; ", breaches.DefaultIfEmpty(otherwise)), limits);
+    }
+
     /// <summary>Describes the recommendation of a sweep.</summary>
     public static string DescribeRecommendation(RunAssessment assessment, DecisionState state)
     {

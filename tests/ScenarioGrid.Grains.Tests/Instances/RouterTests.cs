@@ -124,6 +124,47 @@ public sealed class RouterTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Theory]
+    [InlineData(null, "ethereum", "WETH", null)]
+    [InlineData(null, null, null, null)]
+    [InlineData(null, "base", "WETH", "it is on base, not on ethereum")]
+    [InlineData("ethereum", "base", "WETH", "it is on base, not on ethereum")]
+    [InlineData(null, "ethereum", "WBTC", "it trades WBTC, not WETH")]
+    public async Task A_pool_of_another_chain_or_asset_gets_no_part_of_a_sale_or_a_campaign(
+        string? routerChain, string? chain, string? asset, string? problem)
+    {
+        await _system.AddPoolAsync("home", "ethereum", "WETH");
+        await _system.AddPoolAsync("other", chain, asset);
+        string[] venues = routerChain is null ? ["home", "other"] : ["other", "home"];
+        var router = _system.Describe("kind: optimal-router", routerChain, null);
+        await _system.PushAsync("router", router with { Venues = venues });
+
+        var split = await Registry.GetSplitAsync("router", 1e5, _system.Owner);
+        var campaign = await BindAsync(Followed);
+
+        var other = Array.IndexOf(venues, "other");
+        Assert.Equal(problem, split.Venues[other].Problem);
+        Assert.Equal(problem is null ? 5e4 : 0, split.Sales[0].Legs[other], tolerance: 1);
+        Assert.Equal(1e5, split.Sales[0].Sold, tolerance: 1);
+        Assert.True(campaign is not null, _problems.ToString());
+        Assert.Equal(
+            problem is null ? venues : ["home"], campaign.Instances.Single(i => i.Name == "router").Slots["venues"]);
+        Assert.Equal(
+            problem is null ? [] : [$"router leaves out other, because {problem}"],
+            campaign.Adjustments.Select(adjustment => adjustment.Text));
+    }
+
+    [Fact]
+    public async Task A_router_whose_venues_are_all_on_another_chain_is_an_error_in_a_campaign()
+    {
+        await _system.AddPoolAsync("pool", "base", "WETH");
+        var router = _system.Describe("kind: optimal-router", "ethereum", null);
+        await _system.PushAsync("router", router with { Venues = ["pool"] });
+
+        Assert.Null(await BindAsync(Followed));
+        Assert.Contains("has no venue left", _problems.ToString());
+    }
+
+    [Theory]
     [InlineData("optimal-router", "a a", "lists a twice")]
     [InlineData("optimal-router", "router", "its own venue")]
     [InlineData("optimal-router", "ann:pool", "cannot be a registered instance")]
@@ -206,6 +247,13 @@ public sealed class RouterTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await PushPoolAsync("pool-c", 5);
         await PushRouterAsync("kind: optimal-router", "pool-b", "pool-c");
         await WaitForAsync("router 2, pool-b 2, pool-c 1");
+        var changes = (await monitors.GetStatusAsync("routed", _system.Owner)).LastEvaluation!.Changes;
+        Assert.Equal(
+            [
+                "router: venues changed from [pool-a, pool-b] to [pool-b, pool-c]", "pool-c: it is a new input",
+                "pool-a: it is no longer an input",
+            ],
+            changes);
         await Registry.RemoveInstanceAsync("pool-a", _system.Owner);
         await AssertFailsAsync(GridErrorCode.Conflict, () => Registry.RemoveInstanceAsync("pool-c", _system.Owner));
     }

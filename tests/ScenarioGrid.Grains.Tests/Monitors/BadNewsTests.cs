@@ -140,7 +140,7 @@ public class BadNewsTests
         await _monitor.PushAndRunAsync(StatusReason.Breach);
         Assert.Equal(2, Assert.Single(_monitor.Alerts).Data.SupersededAlerts);
         Assert.Equal([AlertDeliveryState.Superseded, AlertDeliveryState.Superseded, AlertDeliveryState.Delivered],
-            (await _monitor.ReadHistoryAsync()).Select(entry => entry.Alerts[0].State));
+            (await _monitor.ReadHistoryAsync()).SelectMany(entry => entry.Alerts).Select(alert => alert.State));
     }
 
     [Theory]

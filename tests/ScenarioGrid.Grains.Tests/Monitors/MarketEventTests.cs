@@ -148,7 +148,7 @@ public sealed class MarketEventTests : IAsyncLifetime
             var decision = SweepDecision.Create(campaign, CellRunner.Run(new ScenarioPlan(campaign, campaign.Paths)));
             var reason = AssumedChecks.Assess(decision.GetState(DecisionEvidence.None)).Reason;
             var status = reason.GetStatus();
-            monitor = monitor.Observe(new Observation(used)).PlanEvaluation(now)
+            monitor = monitor.Observe(new Observation(used)).PlanEvaluation(new QueueStep(used, Excess: 0), now)
                 .CompleteEvaluation(new(reason, "", []), [], now);
             var isRight = monitor.State.ToString() == status.ToString() && monitor.State != MonitorState.Error;
             Assert.True(isRight, $"step {step}: the run is {status} and the monitor {monitor.State}: {campaign.Text}");

@@ -43,23 +43,6 @@ public class MonitorProcessTests
     }
 
     [Fact]
-    public async Task Snapshots_that_arrive_during_a_run_are_coalesced()
-    {
-        var monitor = await CreatePassingAsync();
-        monitor.Outcome = _ => new RunProgress.Running(monitor.Now);
-        for (var snapshot = 0; snapshot < 4; snapshot++)
-        {
-            await monitor.PushAndRunAsync(StatusReason.Checked);
-        }
-
-        Assert.Equal(MonitorState.Pending, await monitor.GetStateAsync());
-        monitor.Outcome = _ => null;
-        await monitor.RunAsync();
-        Assert.Equal([1L, 2L, 5L], monitor.Submitted.Values.Select(run => run.Inputs[0].Version));
-        Assert.Equal(MonitorState.Pass, await monitor.GetStateAsync());
-    }
-
-    [Fact]
     public async Task A_sweep_delays_neither_the_alert_nor_later_evaluations_and_a_pass_cancels_it()
     {
         var monitor = await CreatePassingAsync();

@@ -27,7 +27,7 @@ public enum Fault
     KilledAfter,
 }
 
-/// <summary>A monitor of one instance, with a simulated storage, registry, grid, webhook and clock.</summary>
+/// <summary>A monitor of one or more instances, with a simulated storage, registry, grid, webhook and clock.</summary>
 internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState<MonitorRecord>>, IMonitorInputs,
     IMonitorRuns, IMonitorArchive, IAlertSender
 {
@@ -36,9 +36,11 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
     private int _durableVersion;
     private bool _isKilled;
 
-    public SimulatedMonitor(MonitoringOptions? options = null, TimeSpan? interval = null, bool hasSweep = true)
+    public SimulatedMonitor(
+        MonitoringOptions? options = null, TimeSpan? interval = null, bool hasSweep = true, int pools = 0)
     {
-        Latest = new MonitorInput("aave", 1, 100, Now, IsFixed: false);
+        var names = Enumerable.Range(1, pools).Select(pool => $"pool-{pool}").Prepend("aave");
+        Versions = [.. names.Select(name => new StoredInput(new MonitorInput(name, 1, 100, Now, IsFixed: false), Now))];
         _durable = new MonitorRecord
         {
             Owner = "ann",
@@ -51,7 +53,7 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
             Token = "token",
             Phase = MonitorPhase.Active,
             HasSweep = hasSweep,
-            Observed = new Observation([Latest]),
+            Observed = new Observation(Newest),
         };
         Services = new MonitorServices(
             this, this, this, this, options ?? new(), this, NullLogger<MonitorServices>.Instance);
@@ -66,7 +68,21 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public DateTimeOffset Now { get; set; } = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    public MonitorInput Latest { get; set; }
+    /// <summary>The versions in the registry, in the order in which they were stored.</summary>
+    public List<StoredInput> Versions { get; }
+
+    /// <summary>The newest version of the first instance, on which the verdicts depend.</summary>
+    public MonitorInput Latest
+    {
+        get => Versions[FindLatest("aave")].Input;
+        set => Versions[FindLatest("aave")] = Versions[FindLatest("aave")] with { Input = value };
+    }
+
+    public MonitorInput[] Newest => [.. Versions.Select(version => version.Input)
+        .GroupBy(input => input.Instance, (_, inputs) => inputs.Last()).OrderBy(input => input.Instance)];
+
+    /// <summary>The versions of the first instance whose exact figures breach a limit.</summary>
+    public HashSet<long> ExactBreaches { get; } = [];
 
     public string? RefreshError { get; set; }
 
@@ -131,8 +147,15 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
     /// <summary>Adds a snapshot whose evaluation has the given verdict.</summary>
     public void Push(StatusReason verdict)
     {
-        Latest = Latest with { Version = Latest.Version + 1, DataTime = Now };
+        Push("aave");
         _verdicts[Latest.Version] = verdict;
+    }
+
+    public void Push(string instance)
+    {
+        var latest = Versions[FindLatest(instance)].Input;
+        var next = latest with { Version = latest.Version + 1, DataTime = Now };
+        Versions.Add(new StoredInput(next, Versions[^1].StoredAt.AddTicks(1)));
     }
 
     public Task PushAndRunAsync(StatusReason verdict)
@@ -184,7 +207,14 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
     public Task ClearStateAsync() => CallStorageAsync(() => Save(null));
 
     public Task<Observation> ObserveAsync(MonitorRecord monitor) =>
-        CallAsync(() => new Observation([Latest], RefreshError, Missing));
+        CallAsync(() => new Observation(Newest, RefreshError, Missing));
+
+    public Task<StoredInput[]> ListVersionsAsync(MonitorRecord monitor, string instance, long firstVersion) =>
+        CallAsync<StoredInput[]>(() =>
+            [.. Versions.Where(stored => stored.Input.Instance == instance && stored.Input.Version >= firstVersion)]);
+
+    public Task<MonitorInput[]> AddVenuesAsync(MonitorRecord monitor, MonitorInput[] inputs, DateTimeOffset time) =>
+        CallAsync(() => inputs);
 
     public Task<string[]> CompareAsync(MonitorRecord monitor, MonitorInput from, MonitorInput to) =>
         CallAsync<string[]>(() => [$"debt rose from {from.Version}M to {to.Version}M USD"]);
@@ -201,6 +231,12 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
 
     public Task<RunProgress> AdvanceAsync(MonitorRecord monitor, PlannedRun run) => CallGridAsync(() =>
     {
+        if (run.IsExactOnly)
+        {
+            var isBreach = ExactBreaches.Contains(run.Inputs[0].Version);
+            return new RunProgress.Completed(isBreach ? StatusReason.Breach : StatusReason.NotChecked, "exact", []);
+        }
+
         if (Submitted.TryAdd(run.Id, run))
         {
             return new RunProgress.Running(Now);
@@ -252,6 +288,8 @@ internal sealed class SimulatedMonitor : TimeProvider, IStorage<StoredValueState
         Stored = new StoredValue<MonitorRecord>(this);
         Process = new MonitorProcess(Stored, Services);
     }
+
+    private int FindLatest(string instance) => Versions.FindLastIndex(stored => stored.Input.Instance == instance);
 
     private async Task StepAsync(Func<Task<TimeSpan?>> step)
     {
