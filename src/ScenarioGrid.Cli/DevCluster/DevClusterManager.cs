@@ -160,6 +160,13 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
             started.Add(silo.Process);
             state = state with { Silos = [.. state.Silos.Append(silo).OrderBy(s => s.Number)] };
             state.Save(folder);
+
+            // Silos that find an empty cluster become members before they have connected to each other. On a busy
+            // machine they then miss the first probes. A silo that finds a member connects to it before it is probed.
+            if (state.Silos.Count == 1)
+            {
+                await ReadyAsync(silo, stop);
+            }
         }
 
         return state;

@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Orleans.Connections.Security;
@@ -48,12 +49,42 @@ public static class ClusterCertificate
     }
 
     /// <summary>Requires the peer of each connection, in either direction, to present the same certificate.</summary>
+    /// <remarks>On Linux, the first certificate chain of a process loads all the system's roots, even if it trusts none
+    /// of them. On a busy machine that outlasts the probes of a silo, so it happens here and not in a handshake.
+    /// </remarks>
     public static void RequireSameCertificate(TlsOptions options, X509Certificate2 certificate)
     {
+        var context = SslStreamCertificateContext.Create(
+            certificate, additionalCertificates: null, offline: true,
+            SslCertificateTrust.CreateForX509Collection([certificate]));
         options.RemoteCertificateMode = RemoteCertificateMode.RequireCertificate;
         options.ClientCertificateMode = RemoteCertificateMode.RequireCertificate;
         options.RemoteCertificateValidation =
             (remote, _, _) => remote.RawDataMemory.Span.SequenceEqual(certificate.RawDataMemory.Span);
-        options.OnAuthenticateAsClient = (_, client) => client.TargetHost = Name;
+        options.OnAuthenticateAsClient = (_, client) =>
+        {
+            var tls = (SslClientAuthenticationOptions)client.SslClientAuthenticationOptions;
+            tls.TargetHost = Name;
+            tls.ClientCertificateContext = context;
+            tls.CertificateChainPolicy = CreateChainPolicy(certificate);
+        };
+        options.OnAuthenticateAsServer = (_, server) =>
+        {
+            var tls = (SslServerAuthenticationOptions)server.SslServerAuthenticationOptions;
+            tls.ServerCertificateContext = context;
+            tls.CertificateChainPolicy = CreateChainPolicy(certificate);
+
+            // Every connection must prove that it has the key.
+            tls.AllowTlsResume = false;
+        };
     }
+
+    /// <summary>Creates a policy that trusts one certificate, and fetches no URL that a peer names.</summary>
+    private static X509ChainPolicy CreateChainPolicy(X509Certificate2 certificate) => new()
+    {
+        TrustMode = X509ChainTrustMode.CustomRootTrust,
+        CustomTrustStore = { certificate },
+        RevocationMode = X509RevocationMode.NoCheck,
+        DisableCertificateDownloads = true,
+    };
 }
