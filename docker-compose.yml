@@ -16,6 +16,7 @@ x-silo-settings: &silo-settings
   SCENARIOGRID_SERVICE_ID: scenariogrid
   SCENARIOGRID_SILO_PORT: "11111"
   SCENARIOGRID_GATEWAY_PORT: "30000"
+  SCENARIOGRID_CERTIFICATE_FILE: /run/secrets/certificate/cluster.pfx
   SCENARIOGRID_HTTP: http://0.0.0.0:8080
   SCENARIOGRID_TOKENS_FILE: /run/secrets/silo/tokens
   # Comma-separated host names that the HTTP server accepts. Set this when the silos are behind a TLS proxy.
@@ -38,7 +39,7 @@ x-hardened: &hardened
 x-silo: &silo
   <<: *hardened
   # Only silo-1 builds the image, because parallel builds of one tag collide. No registry has it, so it is never pulled.
-  image: scenariogrid/silo:0.1.0
+  image: &silo-image scenariogrid/silo:0.1.0
   pull_policy: never
   # The image's non-root user. A numeric ID is used because a name could be mapped to root.
   user: "1654:1654"
@@ -50,7 +51,9 @@ x-silo: &silo
   volumes:
     - redis-secrets:/run/secrets/redis:ro
     - silo-secrets:/run/secrets/silo:ro
+    - certificate:/run/secrets/certificate:ro
   depends_on:
+    certificate: {condition: service_completed_successfully}
     redis: {condition: service_healthy}
   # The liveness endpoint checks that the silo is making progress. The image has no shell, so the silo executable sends
   # the request.
@@ -86,6 +89,25 @@ services:
       - ./deploy/secrets.sh:/etc/secrets.sh:ro
       - redis-secrets:/run/secrets/redis
       - silo-secrets:/run/secrets/silo
+
+  # Creates the certificate of the silos if it is missing. Every user of a Linux host can reach the internal network.
+  certificate:
+    <<: *hardened
+    image: *silo-image
+    pull_policy: never
+    restart: "no"
+    user: "1654:1654"
+    network_mode: none
+    command: [--new-certificate, /home/app/cluster.pfx]
+    tmpfs: ["/tmp:mode=1777,size=1m,noexec,nosuid,nodev"]
+    cpus: 1
+    mem_limit: 256m
+    memswap_limit: 256m
+    pids_limit: 64
+    logging: {driver: none}
+    # A new volume takes the owner of its mount point, and this folder of the image belongs to the silos' user.
+    volumes:
+      - certificate:/home/app
 
   redis:
     <<: *hardened
@@ -157,6 +179,7 @@ networks:
   front: {}
 
 volumes:
+  certificate: {}
   redis-data: {}
   redis-secrets: {}
   silo-secrets: {}

@@ -17,6 +17,8 @@ end() {
   rm -rf "$work"
 }
 trap end EXIT
+. bench/secrets.sh
+create_secrets "$work"
 [ -n "${TOOL:-}" ] || dotnet build -c Release -v q --nologo src/ScenarioGrid.Silo >&2
 silo=${TOOL:-src/ScenarioGrid.Silo/bin/Release/net11.0}/ScenarioGrid.Silo.dll
 redis_port=$((20000 + RANDOM % 2000)) # The HTTP ports, 10,000 higher, must lie below the ephemeral ones.
@@ -25,13 +27,13 @@ redis-server --port "$redis_port" --bind 127.0.0.1 --dir "$work" --appendonly ye
 redis=$!
 pids+=("$redis")
 
-api() { curl -sf "http://127.0.0.1:$((redis_port + 10000))/api/v1/$1" "${@:2}"; }
+api() { curl -sf -H "@$work/header" "http://127.0.0.1:$((redis_port + 10000))/api/v1/$1" "${@:2}"; }
 field() { grep -o "\"$1\":[^,}]*" | head -n 1 | cut -d: -f2- | tr -d '"'; }
-up() { # up N LIMITS...: starts N silos, each on its own core
+up() { # up N: starts N silos, each on its own core
   silos=()
   for n in $(seq 1 "$1"); do
     env SCENARIOGRID_REDIS="127.0.0.1:$redis_port" SCENARIOGRID_WORKERS=1 SCENARIOGRID_SILO_PORT=0 \
-      SCENARIOGRID_GATEWAY_PORT=0 SCENARIOGRID_HTTP="http://127.0.0.1:$((redis_port + 9999 + n))" "${@:2}" \
+      SCENARIOGRID_GATEWAY_PORT=0 SCENARIOGRID_HTTP="http://127.0.0.1:$((redis_port + 9999 + n))" \
       taskset -c $(((n - 1) % $(nproc))) dotnet "$silo" 2>>"$work/silo$n.log" &
     silos+=($!)
     pids+=($!)
@@ -130,12 +132,12 @@ million)
   echo "cancel at half: no worker is busy after $(awk -v a="$began" -v b="$(date +%s.%N)" 'BEGIN { printf "%.2f", b - a }') s"
   ;;
 flood)
-  up 2 SCENARIOGRID_SUBMITS_PER_MINUTE=100000 SCENARIOGRID_REQUESTS_PER_SECOND=100000
+  up 2
   sed "s/^paths:.*/paths: 4096/" examples/whole-systems/coupled-crisis.yaml >"$work/work.yaml"
   id=$(api "campaigns?id=accepted" --data-binary "@$work/work.yaml" | field campaign)
   for n in $(seq 80); do
     sed "s/^seed:.*/seed: $n/" "$work/work.yaml" >"$work/flood.yaml"
-    curl -s -o /dev/null -w '%{http_code} %{time_total}\n' --data-binary "@$work/flood.yaml" \
+    curl -s -H "@$work/header" -o /dev/null -w '%{http_code} %{time_total}\n' --data-binary "@$work/flood.yaml" \
       "http://127.0.0.1:$((redis_port + 10000))/api/v1/campaigns"
   done >"$work/answers"
   echo "flood: $(grep -c '^202' "$work/answers") accepted, $(grep -c '^429' "$work/answers") refused with 429," \

@@ -22,11 +22,12 @@ for (const n of [0, 1]) {
 }
 execFileSync('redis-cli', ['-p', `${cluster.port}`, 'config', 'set', 'maxmemory', '1536mb']);
 const address = cluster.silos[0].http;
-const read = path => fetch(`${address}/api/v1/${path}`).then(response => response.json());
+const { headers } = cluster;
+const read = path => fetch(`${address}/api/v1/${path}`, { headers }).then(response => response.json());
 
 async function runClient(command, ...args) {
   const start = performance.now();
-  const env = { ...process.env, ...limitHeap(process.env.CLIENT_HEAP ?? 512) };
+  const env = { ...process.env, SCENARIOGRID_TOKEN: cluster.token, ...limitHeap(process.env.CLIENT_HEAP ?? 512) };
   const child = spawn('dotnet', [cli, command, ...args], { cwd: cluster.folder, env, stdio: 'inherit' });
   let peak = 0;
   const sampler = setInterval(() => { peak = Math.max(peak, readPeak(child.pid)); }, 200);
@@ -53,7 +54,7 @@ console.log(`Redis: ${Math.round(cluster.readRedis(/used_memory_peak:(\d+)/g) / 
 console.log(`silos before the page: ${cluster.silos.map(silo => readPeak(silo.child.pid)).join(' and ')} MiB`);
 
 const start = performance.now();
-const page = await fetch(`${cluster.silos[1].http}/runs/largest/report`);
+const page = await fetch(`${cluster.silos[1].http}/runs/largest/report`, { headers });
 console.log(`report page: HTTP ${page.status}, ${(await page.text()).length} characters, ${secondsSince(start)} s`);
 console.log(`silos after the page: ${cluster.silos.map(silo => readPeak(silo.child.pid)).join(' and ')} MiB`);
 

@@ -1,7 +1,8 @@
 // A Redis and silos on this machine, for workers.mjs and soak.mjs.
 import { execFileSync, spawn } from 'node:child_process';
+import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, openSync, rmSync } from 'node:fs';
+import { mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -21,8 +22,12 @@ export class LocalCluster {
   port = 20000 + 20 * Math.floor(500 * Math.random());
   children = [];
   silos = [];
+  token = `sg_${randomBytes(32).toString('hex')}`;
+  headers = { Authorization: `Bearer ${this.token}` };
 
   constructor() {
+    const hash = createHash('sha256').update(this.token).digest('hex');
+    writeFileSync(join(this.folder, 'tokens'), `local operator ${hash} 2999-01-01T00:00:00Z\n`, { mode: 0o600 });
     process.on('exit', () => this.children.forEach(child => child.kill('SIGKILL')));
     this.launch('redis', ['redis-server'],
       { port: this.port, bind: '127.0.0.1', appendonly: 'yes', appendfsync: 'always', save: '' });
@@ -43,10 +48,14 @@ export class LocalCluster {
   async startSilo(n, settings, variables = {}) {
     const port = this.port + 1 + n;
     const http = `http://127.0.0.1:${port + 10}`;
-    const options = { redis: `127.0.0.1:${this.port}`, 'silo-port': port, 'gateway-port': port + 5, http, ...settings };
+    const options = {
+      redis: `127.0.0.1:${this.port}`, 'silo-port': port, 'gateway-port': port + 5, http, 'tokens-file': 'tokens',
+      'requests-per-second': 100000, 'submits-per-minute': 100000, ...settings,
+    };
     // The silos share their cores, so idle threads must not spin.
     const environment = {
-      SCENARIOGRID_PLUGINS: sleeperPlugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0', ...variables,
+      SCENARIOGRID_PLUGINS: sleeperPlugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0',
+      SCENARIOGRID_PORTS_UNSAFE: 'true', ...variables,
     };
     const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Silo.dll')], options, environment);
     const deadline = Date.now() + maxStartMilliseconds;

@@ -22,6 +22,8 @@ clean_up() {
   rm -rf "$work"
 }
 trap clean_up EXIT
+. bench/secrets.sh
+create_secrets "$work"
 
 fail() {
   echo "monitoring.sh: $1" >&2
@@ -34,7 +36,7 @@ url() { echo "http://127.0.0.1:$((redis_port + $1))"; }
 
 # api PATH CURL_OPTION...: calls the first silo, so that any spread is due to placement and not to the client.
 api() {
-  curl -sS --fail-with-body --retry 3 -o "$work/response" "$(url 1)/api/v1/$1" "${@:2}" ||
+  curl -sS --fail-with-body --retry 3 -H "@$work/header" -o "$work/response" "$(url 1)/api/v1/$1" "${@:2}" ||
     fail "$1: $(cat "$work/response")"
 }
 
@@ -45,7 +47,7 @@ start_cluster() {
   for n in 1 2 3; do
     dotnet "$silo" --redis "127.0.0.1:$redis_port" --silo-port 0 --gateway-port 0 --http "$(url "$n")" --workers 1 \
       --instances-per-owner "$instances" --monitors-per-owner "$monitors" \
-      --requests-per-second 100000 --submits-per-minute 100000 --campaigns-per-owner 1000 2>"$work/silo$n.log" &
+      --campaigns-per-owner 1000 2>"$work/silo$n.log" &
     silos+=($!)
   done
   for n in 1 2 3; do
@@ -125,7 +127,7 @@ wait_until_all_pass() {
 print_spread() {
   local counts=()
   for n in 1 2 3; do
-    counts+=("$(curl -sf "$(url "$n")/metrics" |
+    counts+=("$(curl -sf -H "@$work/header" "$(url "$n")/metrics" |
       awk -v label="grain_type=\"$2\"" '/^orleans_grains/ && index($1, label) { sum += $2 } END { print sum + 0 }')")
   done
   echo "$1 on the three silos: ${counts[*]}"

@@ -24,7 +24,7 @@ const newPlugin = join(root, 'tests/ScenarioGrid.TestPlugin/bin/Release/net11.0/
 const maxGrowth = { siloMiB: 1.04, storeMiB: 1.04, storeKeys: 1.15 };
 // The quotas are small, so that they fill in the first minutes.
 const settings = {
-  workers: 4, 'tokens-file': 'tokens', 'retention-days': 0.002, 'min-interval-seconds': 5,
+  workers: 4, 'requests-per-second': 20, 'submits-per-minute': 10, 'retention-days': 0.002, 'min-interval-seconds': 5,
   'table-megabytes-per-owner': 1, 'snapshot-megabytes-per-owner': 1,
 };
 // The heap limit (768 MiB) and the number of malloc arenas are those of the supplied containers.

@@ -28,8 +28,9 @@ class Cluster extends LocalCluster {
 
   async request(path, body) {
     const { http } = this.silos.find(silo => !silo.child.killed);
+    const method = body === undefined ? 'GET' : 'POST';
     const response = await fetch(`${http}/api/v1/${path}`,
-      { method: body === undefined ? 'GET' : 'POST', body, signal: AbortSignal.timeout(30_000) });
+      { method, headers: this.headers, body, signal: AbortSignal.timeout(30_000) });
     if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`);
     return response.json();
   }

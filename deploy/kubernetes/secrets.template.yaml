@@ -29,3 +29,13 @@ type: Opaque
 stringData:
   # The RPC endpoints and webhook targets of monitors, as described in docs/operations.md. It may be empty.
   connections: ""
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: certificate
+  namespace: scenariogrid
+type: Opaque
+stringData:
+  # The file of `scenariogrid silo --new-certificate`. It is binary, so give it in Base64 under data instead.
+  cluster.pfx: ""

@@ -72,6 +72,7 @@ spec:
             - {name: SCENARIOGRID_ADDRESS, value: $(POD_IP)}
             - {name: SCENARIOGRID_SILO_PORT, value: "11111"}
             - {name: SCENARIOGRID_GATEWAY_PORT, value: "30000"}
+            - {name: SCENARIOGRID_CERTIFICATE_FILE, value: /run/secrets/certificate/cluster.pfx}
             - {name: SCENARIOGRID_HTTP, value: "http://0.0.0.0:8080"}
             # Comma-separated host names that the HTTP server accepts: the service's names and any Ingress host.
             - name: SCENARIOGRID_HOSTS
@@ -115,6 +116,7 @@ spec:
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
             - {name: password, mountPath: /run/secrets/redis, readOnly: true}
+            - {name: certificate, mountPath: /run/secrets/certificate, readOnly: true}
             - {name: connections, mountPath: /run/secrets/monitoring, readOnly: true}
             # Mount the folder, because a subPath mount is not updated when the secret changes. Deleting a line from the
             # secret must revoke that token.
@@ -124,6 +126,8 @@ spec:
           emptyDir: {sizeLimit: 64Mi}
         - name: password
           secret: {secretName: redis-password, defaultMode: 0440}
+        - name: certificate
+          secret: {secretName: certificate, defaultMode: 0440}
         - name: connections
           secret: {secretName: connections, defaultMode: 0440}
         - name: tokens

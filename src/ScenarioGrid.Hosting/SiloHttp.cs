@@ -12,7 +12,7 @@ internal static class SiloHttp
     /// <summary>Registers the services of the HTTP server.</summary>
     public static WebApplicationBuilder AddSiloHttp(this WebApplicationBuilder builder, HttpSettings settings)
     {
-        builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
+        builder.Services.AddSingleton<ILoginStore, LoginStore>();
         return builder.AddHttpApi(settings);
     }
 

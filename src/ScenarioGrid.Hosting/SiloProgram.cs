@@ -20,9 +20,10 @@ public static class SiloProgram
     private const int MinPoolThreads = 16;
 
     private const string Usage = """
-        usage: scenariogrid silo [settings]     run a silo until it receives SIGTERM
-               scenariogrid silo --show-config  print the settings and their origins
-               scenariogrid silo --health URL   exit with 0 if the URL returns status 200, otherwise with 1
+        usage: scenariogrid silo [settings]              run a silo until it receives SIGTERM
+               scenariogrid silo --show-config           print the settings and their origins
+               scenariogrid silo --new-certificate FILE  create the certificate of a cluster, unless the file exists
+               scenariogrid silo --health URL            exit with 0 if the URL returns status 200, otherwise with 1
         """;
 
     /// <summary>The release number of the program.</summary>
@@ -47,6 +48,11 @@ public static class SiloProgram
             return await HealthCheck.RunAsync(address);
         }
 
+        if (args is ["--new-certificate", ..])
+        {
+            return await CertificateCommand.RunAsync(args[1..], Console.Error);
+        }
+
         var showConfig = args.Contains("--show-config");
         try
         {
@@ -67,6 +73,7 @@ public static class SiloProgram
                     + "tool; set it to false, or run the silo's image or the project src/ScenarioGrid.Silo");
             }
 
+            AccessCheck.EnsureProtected(settings);
             PortCheck.EnsureFree(settings);
             return await StartAsync(settings, catalog, features);
         }

@@ -25,6 +25,7 @@ using ScenarioGrid.Hosting.Tests.Redis;
 using ScenarioGrid.Models;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Hosting;
+using ScenarioGrid.Web.Security;
 using StackExchange.Redis;
 
 namespace ScenarioGrid.Hosting.Tests;
@@ -61,8 +62,8 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
     [Fact]
     public async Task A_campaign_submitted_to_one_silo_is_readable_at_the_other_and_matches_the_embedded_grid()
     {
-        using var first = new HttpClient { BaseAddress = new(HttpApi.GetUrl(_silos.First)!) };
-        using var second = new HttpClient { BaseAddress = new(HttpApi.GetUrl(_silos.Second)!) };
+        using var first = _silos.CreateClient(_silos.First);
+        using var second = _silos.CreateClient(_silos.Second);
         using var accepted = await first.PostAsync("/api/v1/campaigns?id=small", new StringContent(Text));
         Assert.Equal(HttpStatusCode.Accepted, accepted.StatusCode);
 
@@ -224,7 +225,14 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
 
     public sealed class TwoSilos : IAsyncLifetime
     {
+        private readonly string _tokensFile = Path.GetTempFileName();
+
+        public TwoSilos() => Token = TokenFile.CreateForLocalUser(_tokensFile);
+
         public RedisServer Redis { get; } = new();
+
+        /// <summary>The token of the local user.</summary>
+        public string Token { get; }
 
         public IHost First { get; private set; } = null!;
 
@@ -246,14 +254,23 @@ public sealed class SiloHostTests : IClassFixture<SiloHostTests.TwoSilos>
             }
 
             await Redis.DisposeAsync();
+            File.Delete(_tokensFile);
         }
+
+        /// <summary>Creates a client for the HTTP server of a silo, with the token.</summary>
+        public HttpClient CreateClient(IHost silo) => new()
+        {
+            BaseAddress = new(HttpApi.GetUrl(silo)!),
+            DefaultRequestHeaders = { Authorization = new("Bearer", Token) },
+        };
 
         private async Task<IHost> StartSiloAsync()
         {
             string[] flags =
             [
                 "--redis", Redis.Address, "--silo-port", "0", "--gateway-port", "0", "--http", "http://127.0.0.1:0",
-                "--workers", "1",
+                "--workers", "1", "--tokens-file", _tokensFile, "--requests-per-second", "100000",
+                "--submits-per-minute", "100000",
             ];
             var settings = SiloSettings.From(SettingSource.Read(flags, _ => null, "none"));
             var options = RedisOptions.Parse(Redis.Address);

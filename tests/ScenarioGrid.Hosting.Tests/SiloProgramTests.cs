@@ -41,7 +41,8 @@ public sealed class SiloProgramTests : IDisposable
     }
 
     [Theory]
-    [InlineData("without tokens every client would be an operator", "--http", "http://0.0.0.0:8080")]
+    [InlineData("scenariogrid token new")]
+    [InlineData("--new-certificate", "--http", "none")]
     [InlineData("did you mean '--redis'?", "--reddis", "x:1")]
     [InlineData("every network", "--address", "0.0.0.0")]
     public async Task An_invalid_setting_gives_exit_code_78_and_one_line(string part, params string[] flags)
@@ -65,7 +66,8 @@ public sealed class SiloProgramTests : IDisposable
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
         var free = new Dictionary<string, string>
         {
-            ["--silo-port"] = "0", ["--gateway-port"] = "0", ["--http"] = "none",
+            ["--silo-port"] = "0", ["--gateway-port"] = "0", ["--http"] = "none", ["--ports-unsafe"] = "true",
+            ["--tokens-file"] = WriteSecretFile("tokens", ""),
             [flag] = flag == "--http" ? $"http://127.0.0.1:{port}" : $"{port}",
         };
         using var silo = Start([.. free.SelectMany(f => new[] { f.Key, f.Value })]);
@@ -103,13 +105,15 @@ public sealed class SiloProgramTests : IDisposable
         await redis.InitializeAsync();
         var (token, line) = TokenFile.CreateToken("alice", Role.Submitter, DateTimeOffset.UtcNow.AddHours(1));
         var port = FreePort.Reserve();
+        using var creation = Start(["--new-certificate", "cluster.pfx"]);
+        await creation.WaitForExitAsync();
         using var silo = Start(
         [
             "--redis", redis.Address, "--redis-user", "scenariogrid",
             "--redis-password-file", WriteSecretFile("password", password), "--tokens-file", WriteSecretFile(
                 "tokens", line),
             "--http", $"http://0.0.0.0:{port}", "--silo-port", "0", "--gateway-port", "0", "--workers", "1",
-            "--log-format", logFormat,
+            "--log-format", logFormat, "--certificate-file", "cluster.pfx",
         ]);
         var log = await ReadLogUntilStartedAsync(silo);
         using var client = new HttpClient { BaseAddress = new($"http://127.0.0.1:{port}") };
@@ -181,7 +185,10 @@ public sealed class SiloProgramTests : IDisposable
     }
 
     private static string[] GetPrivateFlags(RedisServer redis) =>
-        ["--redis", redis.Address, "--http", "none", "--silo-port", "0", "--gateway-port", "0", "--workers", "1"];
+    [
+        "--redis", redis.Address, "--http", "none", "--silo-port", "0", "--gateway-port", "0", "--workers", "1",
+        "--ports-unsafe", "true",
+    ];
 
     /// <summary>Runs a campaign, whose coordinator uses the grain directory, grain storage and a reminder.</summary>
     private static async Task RunCampaignAsync(HttpClient client)

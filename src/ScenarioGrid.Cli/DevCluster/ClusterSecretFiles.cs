@@ -15,7 +15,7 @@ internal static class ClusterSecretFiles
     /// <summary>The name of the file that one command at a time holds. It is the first file of a cluster.</summary>
     public const string LockFile = "lock";
 
-    /// <summary>The highest rate that a silo accepts. The only user owns the cluster, and needs no limit.</summary>
+    /// <summary>The highest rate that a silo accepts. The owner and any invited users need no limit.</summary>
     private const string NoRateLimit = "100000";
 
     /// <summary>Creates the folder or closes it to other users, unless it has another purpose.</summary>
@@ -47,10 +47,11 @@ internal static class ClusterSecretFiles
     }
 
     /// <summary>Returns the arguments that give a silo the secrets.</summary>
+    /// <remarks>They name no tokens file, so that one in the environment or the settings file applies too.</remarks>
     public static IReadOnlyList<string> GetSiloArguments(ClusterFolder folder) =>
     [
         $"--{Setting.RedisPasswordFile.Flag}", folder.PasswordFile,
-        $"--{Setting.TokensFile.Flag}", folder.AcceptedTokensFile,
+        $"--{Setting.LocalFolder.Flag}", Path.GetFullPath(folder.Path),
         $"--{Setting.CertificateFile.Flag}", folder.CertificateFile,
         $"--{Setting.RequestsPerSecond.Flag}", NoRateLimit,
         $"--{Setting.SubmitsPerMinute.Flag}", NoRateLimit,

@@ -11,7 +11,7 @@ public sealed record ClusterFolder(string Path)
     /// <summary>The file with the token of the folder's owner.</summary>
     public string TokenFile => GetFile("cluster.token");
 
-    /// <summary>The file from which the silos read the hash of that token.</summary>
+    /// <summary>The file from which the silos read the hashes of that token and of added users.</summary>
     public string AcceptedTokensFile => GetFile("cluster.accepted-tokens");
 
     /// <summary>The file with the certificate for the silo and gateway ports.</summary>

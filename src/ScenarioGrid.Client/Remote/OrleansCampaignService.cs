@@ -131,7 +131,7 @@ public sealed class OrleansCampaignService : ICampaignService, IAsyncDisposable
                 + "that Redis is running and reachable from this machine"
             : $"Redis responds, but no silo of cluster '{address.ClusterId}' does; start a silo, name another "
                 + "cluster with redis://host:port/clusterId, or set "
-                + $"{ClusterCertificate.FileVariable} to the certificate of the silos if they have one";
+                + $"{ClusterCertificate.FileVariable} to the certificate of the silos";
 
     private static ConfigurationOptions CreateRedisOptions(RedisAddress address, string? passwordFile)
     {

@@ -26,6 +26,9 @@ public static class StoreKeys
     /// <summary>The key with which all silos sign login cookies.</summary>
     public const string LoginKey = "login-key";
 
+    /// <summary>The recent logouts of browsers, whose cookies no silo may accept.</summary>
+    public const string Logouts = "logouts";
+
     /// <summary>Set of faulty silos, which were found to return wrong results.</summary>
     public const string FaultySilos = "wrong";
 

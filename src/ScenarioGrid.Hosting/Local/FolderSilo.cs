@@ -90,7 +90,7 @@ public sealed class FolderSilo : IAsyncDisposable
 
         var builder = WebApplication.CreateEmptyBuilder(new());
         AddSilo(builder, folder, catalog, options);
-        builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
+        builder.Services.AddSingleton<ILoginStore, LoginStore>();
         builder.AddHttpApi(new HttpSettings(IPAddress.Loopback, 0, folder.TokensFile) { Limits = Limits });
         return builder.Build().UseHttpApi();
     }

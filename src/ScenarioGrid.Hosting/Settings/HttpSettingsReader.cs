@@ -1,4 +1,5 @@
 using System.Net;
+using ScenarioGrid.Client.Local;
 using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Hosting.Settings;
@@ -26,14 +27,6 @@ internal static class HttpSettingsReader
 
         var address = ParseAddress(source, uri);
         var tokens = source.GetText(Setting.TokensFile);
-        if (tokens is null && !IPAddress.IsLoopback(address))
-        {
-            throw source.CreateError(
-                Setting.Http,
-                $"{text} is reachable from other machines, and without tokens every client would be an operator; "
-                + "set tokensFile ('scenariogrid token new' creates a line for it), or listen on 127.0.0.1");
-        }
-
         if (tokens is not null && TokenFile.Validate(tokens) is { } problem)
         {
             throw source.CreateError(Setting.TokensFile, problem);
@@ -41,6 +34,7 @@ internal static class HttpSettingsReader
 
         return new(address, uri.Port, tokens)
         {
+            LocalFolder = source.GetText(Setting.LocalFolder) is { } folder ? new ClusterFolder(folder) : null,
             Hosts = ReadList(source, Setting.Hosts),
             TrustedProxies = [.. ReadList(source, Setting.TrustedProxies).Select(proxy => ParseProxy(source, proxy))],
             HasDashboard = SiloSettings.ParseBoolean(source, Setting.OrleansDashboard),

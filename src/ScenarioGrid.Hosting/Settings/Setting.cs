@@ -45,8 +45,11 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "gateway-port", "30000", "port for Orleans clients; 0: a free one");
 
     public static Setting CertificateFile { get; } = new(
-        "certificate-file", null, "PKCS #12 file that all silos and Orleans clients share, to authenticate each other",
+        "certificate-file", null, "PKCS #12 file that all silos and Orleans clients share; required",
         ClusterCertificate.FileVariable);
+
+    public static Setting PortsUnsafe { get; } = new(
+        "ports-unsafe", "false", "true to run without a certificate; whoever reaches the two ports has full control");
 
     public static Setting Http { get; } = new("http", "http://127.0.0.1:8080", "URL of the HTTP server; none: no HTTP");
 
@@ -57,7 +60,10 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "trusted-proxies", null, "addresses or networks whose X-Forwarded headers are trusted, comma separated");
 
     public static Setting TokensFile { get; } = new(
-        "tokens-file", null, "file of accepted tokens; without it, HTTP listens on loopback only");
+        "tokens-file", null, "file of accepted tokens; required unless http is none");
+
+    public static Setting LocalFolder { get; } = new(
+        "local-folder", null, "folder whose tokens are accepted too; 'cluster up' sets it");
 
     public static Setting RequestsPerSecond { get; } = new(
         "requests-per-second", "20", "HTTP requests per second and token on this silo; bursts may be twice as large");
@@ -141,6 +147,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
         Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
-        EvaluationMinutes, ImportCache, CertificateFile,
+        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder,
     ];
 }

@@ -39,6 +39,9 @@ internal sealed record SiloSettings
     /// <summary>The certificate that every peer must present on the silo and gateway ports, or null.</summary>
     public X509Certificate2? Certificate { get; init; }
 
+    /// <summary>True to accept silo and gateway ports without a certificate.</summary>
+    public bool PortsUnsafe { get; init; }
+
     /// <summary>The address of the silo and gateway ports. It is never the wildcard address, because these ports give
     /// control of the cluster.</summary>
     public required IPAddress Address { get; init; }
@@ -101,6 +104,7 @@ internal sealed record SiloSettings
             ClusterId = ParseName(source, Setting.ClusterId),
             ServiceId = ParseName(source, Setting.ServiceId),
             Certificate = LoadCertificate(source),
+            PortsUnsafe = ParseBoolean(source, Setting.PortsUnsafe),
             Address = address,
             SiloPort = ParsePort(source, Setting.SiloPort, address),
             GatewayPort = ParsePort(source, Setting.GatewayPort, address),

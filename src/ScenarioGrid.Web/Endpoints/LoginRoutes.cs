@@ -27,11 +27,7 @@ internal static class LoginRoutes
             .AddEndpointFilter(PageRoutes.HandleErrorsAsync);
         app.MapGet(Path, (HttpContext http) => http.Page<LoginPage, LoginView>(new LoginView("")));
         app.MapPost(Path, LogInAsync);
-        app.MapPost("/logout", (HttpContext http) =>
-        {
-            SessionCookie.End(http, Cookie);
-            return PageResults.Redirect(PageUrls.Login);
-        });
+        app.MapPost("/logout", LogOutAsync);
         routes.MapPost("/api/v1/login-secrets", (HttpContext http, LoginSecrets secrets) =>
                 new LoginSecretDocument(secrets.Create(http.GetTokenId()!)))
             .RequireAuthorization(Callers.Viewer).WithTags("login").ProducesErrors().WithName("createLoginSecret")
@@ -50,10 +46,9 @@ internal static class LoginRoutes
 
         var services = http.RequestServices;
         if (services.GetRequiredService<LoginSecrets>().Redeem(secret) is { } tokenId
-            && services.GetRequiredService<AcceptedTokens>().Tokens?.FindById(tokenId) is { } token)
+            && services.GetRequiredService<AcceptedTokens>().FindById(tokenId) is { } token)
         {
-            var session = await services.GetRequiredService<LoginSessions>().CreateAsync(token);
-            SessionCookie.Start(http, Cookie, session, LoginSessions.Lifetime);
+            await StartSessionAsync(http, services.GetRequiredService<LoginSessions>(), token);
         }
 
         SessionCookie.RedirectWithoutSecret(http);
@@ -63,7 +58,7 @@ internal static class LoginRoutes
         HttpContext http, AcceptedTokens access, LoginSessions sessions, FailureLimit failures, AuditLog audit)
     {
         var token = (await http.Request.ReadFormAsync(http.RequestAborted))["token"].ToString().Trim();
-        if (access.Tokens?.Find(token) is not { } entry)
+        if (access.Find(token) is not { } entry)
         {
             if (failures.RecordFailure(http.Connection.RemoteIpAddress) is not null)
             {
@@ -76,8 +71,34 @@ internal static class LoginRoutes
             return http.Page<LoginPage, LoginView>(new LoginView("The token is unknown or has expired."));
         }
 
-        SessionCookie.Start(http, Cookie, await sessions.CreateAsync(entry), LoginSessions.Lifetime);
+        await StartSessionAsync(http, sessions, entry);
         return Results.LocalRedirect(http.Request.Query["next"] is [['/', ..] next]
             && RedirectHttpResult.IsLocalUrl(next) && Ascii.IsValid(next) ? $"~{next}" : "~/");
+    }
+
+    /// <summary>Ends all sessions of the browser, even if that of this page has already ended.</summary>
+    private static async Task<IResult> LogOutAsync(HttpContext http, LoginSessions sessions, FailureLimit failures)
+    {
+        var session = http.Features.Get<LoginSession>();
+        if (session is null && failures.RecordFailure(http.Connection.RemoteIpAddress) is not null)
+        {
+            throw new GridException(GridErrorCode.RateLimited, "too many requests had no session; wait a minute");
+        }
+
+        SessionCookie.End(http, Cookie);
+
+        // The two differ if a cookie was deleted or replaced after the login.
+        foreach (var browser in new[] { session?.Browser, BrowserCookie.Read(http) }.OfType<string>().Distinct())
+        {
+            await sessions.EndAsync(browser, session?.Token.Id);
+        }
+
+        return PageResults.Redirect(PageUrls.Login);
+    }
+
+    private static async Task StartSessionAsync(HttpContext http, LoginSessions sessions, TokenEntry token)
+    {
+        var session = await sessions.CreateAsync(token, BrowserCookie.Renew(http));
+        SessionCookie.Start(http, Cookie, session, LoginSessions.Lifetime);
     }
 }

@@ -243,9 +243,7 @@ internal static class PageRoutes
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, aborted);
         var caller = http.Caller();
-        var token = http.GetTokenId()!;
-        var access = http.RequestServices.GetService<AcceptedTokens>();
-        while (!ended.IsCancellationRequested && access?.StillAccepts(caller, token) != false)
+        while (!ended.IsCancellationRequested && await http.IsStillAdmittedAsync())
         {
             var revision = (await cache.GetRunsAsync(caller, ended.Token)).Revision;
             if (revision != knownRevision)

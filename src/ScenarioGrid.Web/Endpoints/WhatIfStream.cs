@@ -67,19 +67,18 @@ internal static class WhatIfStream
         }
     }
 
-    /// <summary>Records a what-if in the audit log, and yields its rows while the caller's token is valid.</summary>
+    /// <summary>Records a what-if in the audit log, and yields its rows while the caller is admitted.</summary>
     public static async IAsyncEnumerable<WhatIfRow> RunAsync(
         RunCache cache, HttpContext http, WhatIf whatIf, [EnumeratorCancellation] CancellationToken stop)
     {
         var audit = http.RequestServices.GetService<AuditLog>();
         await (audit?.LogChangeAsync(http, "what-if", whatIf.Campaign.Name, Task.CompletedTask) ?? Task.CompletedTask);
 
-        var access = http.RequestServices.GetService<AcceptedTokens>();
         await foreach (var row in whatIf.RunAsync(cache.Source.CreateSimulator(http.Caller()), stop))
         {
-            yield return access?.StillAccepts(http.Caller(), http.GetTokenId()!) != false
+            yield return await http.IsStillAdmittedAsync()
                 ? row
-                : throw new GridException(GridErrorCode.Unauthenticated, "the token has expired or was revoked");
+                : throw new GridException(GridErrorCode.Unauthenticated, "the token or the session has ended");
         }
     }
 

@@ -27,7 +27,7 @@ namespace ScenarioGrid.Web.Hosting;
 /// The HTTP server of a cluster: the API and the pages, with token authentication and request limits.
 /// </summary>
 /// <remarks>Requires the campaign, registry and monitor services, a <see cref="ComponentCatalog"/> and an
-/// <see cref="ILoginKeyStore"/> among the services.</remarks>
+/// <see cref="ILoginStore"/> among the services.</remarks>
 public static class HttpApi
 {
     private const int MaxConnections = 1000;
@@ -144,14 +144,11 @@ public static class HttpApi
 
     private static AcceptedTokens CreateAccess(IServiceProvider services)
     {
-        if (services.GetRequiredService<HttpSettings>().TokensFile is not { } file)
-        {
-            return new(null);
-        }
-
         var log = services.GetRequiredService<ILogger<TokenFile>>();
-        return new(new TokenFile(
-            file, services.GetRequiredService<TimeProvider>(), problem => log.LogWarning("{Problem}", problem)));
+        var time = services.GetRequiredService<TimeProvider>();
+        var files = services.GetRequiredService<HttpSettings>().TokensFiles
+            .Select(file => new TokenFile(file, time, problem => log.LogWarning("{Problem}", problem)));
+        return new AcceptedTokens([.. files]);
     }
 
     /// <summary>

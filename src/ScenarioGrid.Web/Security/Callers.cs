@@ -2,6 +2,7 @@ using System.Security.Claims;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.DependencyInjection;
 using ScenarioGrid.Client.Contracts;
 
 namespace ScenarioGrid.Web.Security;
@@ -18,7 +19,7 @@ public static class Callers
     /// <summary>The policy for routes that inspect or manage the cluster.</summary>
     public const string Operator = "operator";
 
-    /// <summary>The token id of the local user when no tokens are configured.</summary>
+    /// <summary>The token id of the user of <c>scenariogrid ui</c>, whose pages need no token.</summary>
     public const string LocalId = "local";
 
     private const string TokenId = "tokenId";
@@ -38,6 +39,19 @@ public static class Callers
 
     /// <summary>Returns the id of the caller's token, or null if the request is not authenticated.</summary>
     public static string? GetTokenId(this HttpContext context) => context.User.FindFirstValue(TokenId);
+
+    /// <summary>Returns false if the token or the session of a long-running request has ended.</summary>
+    public static async Task<bool> IsStillAdmittedAsync(this HttpContext context)
+    {
+        var services = context.RequestServices;
+        if (services.GetService<AcceptedTokens>()?.StillAccepts(context.Caller(), context.GetTokenId()!) == false)
+        {
+            return false;
+        }
+
+        return context.Features.Get<LoginSession>() is not { } session
+            || !await services.GetRequiredService<LoginSessions>().HasEndedAsync(session);
+    }
 
     /// <summary>Adds the policies. A route without a policy denies every request.</summary>
     public static void AddPolicies(AuthorizationBuilder authorization)

@@ -36,7 +36,7 @@ internal static class HostCheck
     {
         var name = host.Host;
         return IPAddress.TryParse(name.Trim('[', ']'), out var address)
-            ? http.TokensFile is not null || IPAddress.IsLoopback(address)
+            ? http.TokensFiles.Count > 0 || IPAddress.IsLoopback(address)
             : name.Equals("localhost", StringComparison.OrdinalIgnoreCase)
                 || http.Hosts.Contains(name, StringComparer.OrdinalIgnoreCase);
     }

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Web.Security;
 /// <summary>The settings of a silo's HTTP server.</summary>
 /// <param name="Address">The address to listen on, which may be the wildcard address.</param>
 /// <param name="Port">The port, or 0 to choose a free one.</param>
-/// <param name="TokensFile">The tokens file. If null, every user of this machine is an operator.</param>
+/// <param name="TokensFile">The tokens file, or null.</param>
 public sealed record HttpSettings(IPAddress Address, int Port, string? TokensFile)
 {
     /// <summary>The path of the Orleans dashboard.</summary>
@@ -24,14 +24,19 @@ public sealed record HttpSettings(IPAddress Address, int Port, string? TokensFil
     /// <summary>The limits for each token and connection.</summary>
     public HttpLimits Limits { get; init; } = new();
 
+    /// <summary>The folder of the cluster if <c>cluster up</c> started it, or null.</summary>
+    public ClusterFolder? LocalFolder { get; init; }
+
+    /// <summary>All files whose tokens are accepted. Without any, the API serves nobody.</summary>
+    public IReadOnlyList<string> TokensFiles =>
+        [.. new[] { LocalFolder?.AcceptedTokensFile, TokensFile }.OfType<string>()];
+
     /// <summary>The address by which commands select the cluster if <c>cluster up</c> started it, or null.</summary>
-    internal string? LocalName
+    internal string? LocalName => LocalFolder switch
     {
-        get
-        {
-            var isDefault = TokensFile == ClusterFolder.Default.AcceptedTokensFile;
-            var folder = isDefault ? ClusterFolder.Default : new(Path.GetDirectoryName(TokensFile) ?? "");
-            return TokensFile == folder.AcceptedTokensFile ? LocalCluster.GetName(folder) : null;
-        }
-    }
+        null => null,
+        var folder when folder.TokenFile == ClusterFolder.Default.TokenFile =>
+            LocalCluster.GetName(ClusterFolder.Default),
+        var folder => LocalCluster.GetName(folder),
+    };
 }

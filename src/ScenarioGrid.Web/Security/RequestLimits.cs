@@ -9,8 +9,7 @@ namespace ScenarioGrid.Web.Security;
 /// <summary>The per-token rate limits of one silo.</summary>
 /// <remarks>
 /// The limits keep a silo responsive. Each silo counts separately, because a shared count would cost one store
-/// operation per request. Cluster-wide quotas (<c>AdmissionLimits</c>) are checked when work is submitted. The local
-/// user of a silo without tokens is not limited.
+/// operation per request. Cluster-wide quotas (<c>AdmissionLimits</c>) are checked when work is submitted.
 /// </remarks>
 internal static class RequestLimits
 {
@@ -27,10 +26,10 @@ internal static class RequestLimits
     public static void Configure(RateLimiterOptions options, HttpLimits limits)
     {
         options.GlobalLimiter = PartitionedRateLimiter.Create<HttpContext, string>(context =>
-            GetKey(context) is { } key
+            context.GetTokenId() is { } key
                 ? RateLimitPartition.GetTokenBucketLimiter(key, _ => RequestOptions(limits)) : NoLimit());
         options.AddPolicy(Submit, context =>
-            GetKey(context) is { } key
+            context.GetTokenId() is { } key
                 ? RateLimitPartition.GetSlidingWindowLimiter(key, _ => SubmitOptions(limits)) : NoLimit());
         options.OnRejected = async (rejected, _) =>
         {
@@ -41,10 +40,6 @@ internal static class RequestLimits
     }
 
     private static RateLimitPartition<string> NoLimit() => RateLimitPartition.GetNoLimiter("");
-
-    /// <summary>Returns the token id to count against, or null if the request has no token.</summary>
-    private static string? GetKey(HttpContext context) =>
-        context.GetTokenId() is { } id && id != Callers.LocalId ? id : null;
 
     private static TokenBucketRateLimiterOptions RequestOptions(HttpLimits limits) => new()
     {

@@ -41,16 +41,19 @@ internal static class SessionCookie
         request.PathBase = IsLoopback(request.Host.Host)
             ? Prefix + RandomNumberGenerator.GetHexString(RandomLength, lowercase: true)
             : PathString.Empty;
-        http.Response.Cookies.Append(name, value, new CookieOptions
-        {
-            Path = request.PathBase + "/",
-            HttpOnly = true,
-            SameSite = SameSiteMode.Lax,
-            Secure = BrowserUsesHttps(request),
-            MaxAge = lifetime,
-            IsEssential = true,
-        });
+        http.Response.Cookies.Append(name, value, CreateOptions(request, request.PathBase + "/", lifetime));
     }
+
+    /// <summary>Returns the options of a cookie that scripts cannot read.</summary>
+    public static CookieOptions CreateOptions(HttpRequest request, string path, TimeSpan? lifetime) => new()
+    {
+        Path = path,
+        HttpOnly = true,
+        SameSite = SameSiteMode.Lax,
+        Secure = BrowserUsesHttps(request),
+        MaxAge = lifetime,
+        IsEssential = true,
+    };
 
     /// <summary>Removes the cookie of the request's session from the browser.</summary>
     public static void End(HttpContext http, string name) =>

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Encodings.Web;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Http;
@@ -26,20 +25,12 @@ public sealed class TokenAuthentication(
 
     protected override async Task<AuthenticateResult> HandleAuthenticateAsync()
     {
-        if (access.Tokens is not { } tokens)
-        {
-            // Without tokens the server listens on loopback only. Checking the peer is a second line of defence.
-            return Context.Connection.RemoteIpAddress is { } peer && IPAddress.IsLoopback(peer)
-                ? Succeed(Caller.Local, Callers.LocalId)
-                : AuthenticateResult.NoResult();
-        }
-
         if (Request.Headers.Authorization is [{ } header])
         {
             return header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
                 && header[Bearer.Length..].Trim() is { Length: > 0 and <= MaxTokenLength } token
-                && tokens.Find(token) is { } entry
-                    ? Succeed(new(entry.Name, entry.Role), entry.Id)
+                && access.Find(token) is { } entry
+                    ? Succeed(entry)
                     : AuthenticateResult.Fail("unknown token");
         }
 
@@ -50,9 +41,13 @@ public sealed class TokenAuthentication(
             return AuthenticateResult.NoResult();
         }
 
-        return await sessions.ValidateAsync(cookie) is { } session
-            ? Succeed(new(session.Name, session.Role), session.Id)
-            : AuthenticateResult.Fail("unknown session");
+        if (await sessions.ValidateAsync(cookie) is not { } session)
+        {
+            return AuthenticateResult.Fail("unknown session");
+        }
+
+        Context.Features.Set(session);
+        return Succeed(session.Token);
     }
 
     /// <remarks>
@@ -99,6 +94,6 @@ public sealed class TokenAuthentication(
             ? LoginSessions.LoginPath + QueryString.Create("next", next)
             : LoginSessions.LoginPath;
 
-    private AuthenticateResult Succeed(Caller caller, string tokenId) => AuthenticateResult.Success(
-        new(Callers.CreatePrincipal(caller, tokenId, Scheme.Name), Scheme.Name));
+    private AuthenticateResult Succeed(TokenEntry token) => AuthenticateResult.Success(
+        new(Callers.CreatePrincipal(new Caller(token.Name, token.Role), token.Id, Scheme.Name), Scheme.Name));
 }

@@ -60,12 +60,14 @@ public sealed class TokenFile
         return (token, $"{name} {RoleName(role)} {Convert.ToHexStringLower(ComputeHash(token))} {until}");
     }
 
-    /// <summary>Writes a tokens file that accepts only a new token of the local user, and returns that token.</summary>
+    /// <summary>Gives the local user a new token in a tokens file, and returns it. Other users keep theirs.</summary>
     public static string CreateForLocalUser(string file)
     {
         var expiry = TimeProvider.System.GetUtcNow().AddYears(100);
         var (token, line) = CreateToken(Caller.Local.Name, Caller.Local.Role, expiry);
-        SecretFile.Write(file, line);
+        var others = (SecretFile.Read(file)?.Split('\n') ?? [])
+            .Where(other => !other.StartsWith($"{Caller.Local.Name} ", StringComparison.Ordinal));
+        SecretFile.Write(file, string.Join('\n', others.Prepend(line)));
         return token;
     }
 
@@ -97,12 +99,6 @@ public sealed class TokenFile
 
         return found is not null && found.Expiry > _time.GetUtcNow() ? found : null;
     }
-
-    /// <summary>Returns true if a token that was accepted earlier still grants the same name and role.</summary>
-    /// <param name="id">The id of the token's entry.</param>
-    /// <param name="caller">The caller that the token authenticated.</param>
-    public bool StillAccepts(string id, Caller caller) =>
-        FindById(id) is { } entry && (entry.Name, entry.Role) == (caller.Name, caller.Role);
 
     /// <summary>Returns the entry with an ID, or null if it was revoked or has expired.</summary>
     /// <remarks>An ID is not a secret, so finding an entry does not authenticate a caller.</remarks>

@@ -16,6 +16,7 @@ namespace ScenarioGrid.Cli.Tests.Connection;
 internal sealed class FakeCluster : IAsyncDisposable
 {
     private readonly ICampaignService _service;
+    private readonly TempFolder _folder = new();
     private WebApplication? _app;
 
     private FakeCluster(ICampaignService service) => _service = service;
@@ -24,7 +25,7 @@ internal sealed class FakeCluster : IAsyncDisposable
 
     public string Address { get; private set; } = "";
 
-    /// <summary>Starts the API on a free port.</summary>
+    /// <summary>Starts the API on a free port. Without a tokens file, a request gets the local user's token.</summary>
     public static async Task<FakeCluster> StartAsync(FakeCampaignService? service = null, string? tokensFile = null)
     {
         var cluster = new FakeCluster(service ?? new FakeCampaignService());
@@ -56,6 +57,8 @@ internal sealed class FakeCluster : IAsyncDisposable
         {
             await _app.DisposeAsync();
         }
+
+        _folder.Dispose();
     }
 
     private async Task ListenAsync(int port, string? tokensFile)
@@ -65,12 +68,25 @@ internal sealed class FakeCluster : IAsyncDisposable
         builder.Services.AddSingleton<ISiloHealth, HealthySilo>();
         builder.Services.AddSingleton<SiloFence>();
         builder.Services.AddSingleton<IJobStore, MemoryStore>();
-        builder.Services.AddSingleton<ILoginKeyStore, LoginKeyStore>();
+        builder.Services.AddSingleton<ILoginStore, LoginStore>();
         builder.Services.AddSingleton(TimeProvider.System);
         builder.Services.AddSingleton(BuiltInComponents.Catalog);
-        builder.AddHttpApi(new HttpSettings(IPAddress.Loopback, port, tokensFile));
-        _app = builder.Build().UseHttpApi();
-        await _app.StartAsync();
+        builder.AddHttpApi(new HttpSettings(IPAddress.Loopback, port, tokensFile ?? _folder["tokens"])
+        {
+            Limits = new() { RequestsPerSecond = 100_000, SubmitsPerMinute = 100_000 },
+        });
+        _app = builder.Build();
+        if (tokensFile is null)
+        {
+            var token = TokenFile.CreateForLocalUser(_folder["tokens"]);
+            _app.Use((http, next) =>
+            {
+                http.Request.Headers.Authorization = $"Bearer {token}";
+                return next(http);
+            });
+        }
+
+        await _app.UseHttpApi().StartAsync();
         Address = HttpApi.GetUrl(_app)!;
     }
 

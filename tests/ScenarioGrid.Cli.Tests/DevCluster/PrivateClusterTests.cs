@@ -3,12 +3,14 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Local;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Cli.Tests.DevCluster;
 
@@ -33,10 +35,35 @@ public sealed class PrivateClusterTests(PrivateClusterTests.Cluster cluster)
         using var stranger = new HttpClient { BaseAddress = url };
 
         Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync("/api/v1/campaigns")).StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await stranger.GetAsync("/metrics")).StatusCode);
         foreach (var address in (string[])["local", $"{url}", $"http://localhost:{url.Port}", cluster.RedisAddress])
         {
             (await cluster.RunAsync("list", "--cluster", address)).Expect(ExitCode.Ok);
         }
+    }
+
+    [Fact]
+    public async Task Users_in_the_folder_and_in_the_configured_tokens_file_are_served_with_their_roles()
+    {
+        foreach (var token in (string[])[cluster.AddedToken, cluster.ConfiguredToken])
+        {
+            using var user = new HttpClient { BaseAddress = cluster.State.Urls[0] };
+            user.DefaultRequestHeaders.Authorization = new("Bearer", token);
+
+            Assert.Equal(HttpStatusCode.OK, (await user.GetAsync("/api/v1/campaigns")).StatusCode);
+            Assert.Equal(HttpStatusCode.Forbidden, (await user.GetAsync("/api/v1/cluster")).StatusCode);
+        }
+    }
+
+    [Fact]
+    public async Task The_store_needs_its_password()
+    {
+        using var socket = new TcpClient();
+        await socket.ConnectAsync(IPAddress.Loopback, cluster.State.Store.Port);
+        await socket.GetStream().WriteAsync("*2\r\n$3\r\nGET\r\n$1\r\nx\r\n"u8.ToArray());
+        using var reader = new StreamReader(socket.GetStream());
+
+        Assert.StartsWith("-NOAUTH", await reader.ReadLineAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,12 +131,24 @@ public sealed class PrivateClusterTests(PrivateClusterTests.Cluster cluster)
 
         public string RedisAddress => $"redis://127.0.0.1:{State.Store.Port}/{State.ClusterId}";
 
+        /// <summary>A viewer's token from the folder's own file.</summary>
+        public string AddedToken { get; private set; } = "";
+
+        /// <summary>A viewer's token from the file that <c>SCENARIOGRID_TOKENS_FILE</c> names.</summary>
+        public string ConfiguredToken { get; private set; } = "";
+
         internal CliResult Up { get; private set; } = null!;
 
         public async Task InitializeAsync()
         {
             Directory.CreateDirectory(Files.Path);
-            Up = (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
+            await File.WriteAllTextAsync(Files.GetFile(ClusterSecretFiles.LockFile), "");
+            AddedToken = WriteViewer(Files.AcceptedTokensFile);
+            ConfiguredToken = WriteViewer(_folder["tokens"]);
+            using var up = CliProcess.StartWith(
+                new() { ["SCENARIOGRID_TOKENS_FILE"] = _folder["tokens"] },
+                "cluster", "up", "--silos", "1", "--dir", Files.Path);
+            Up = (await up.WaitForExitAsync()).Expect(ExitCode.Ok);
         }
 
         public async Task DisposeAsync()
@@ -122,6 +161,13 @@ public sealed class PrivateClusterTests(PrivateClusterTests.Cluster cluster)
         {
             using var child = CliProcess.StartIn(_folder.Path, args);
             return await child.WaitForExitAsync();
+        }
+
+        private static string WriteViewer(string file)
+        {
+            var (token, line) = TokenFile.CreateToken("bob", Role.Viewer, DateTimeOffset.UtcNow.AddDays(1));
+            SecretFile.Write(file, line);
+            return token;
         }
     }
 }

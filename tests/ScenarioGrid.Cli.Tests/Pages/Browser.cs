@@ -81,6 +81,16 @@ internal sealed class Browser : IAsyncDisposable
         return page;
     }
 
+    /// <summary>Opens a page whose context can open more tabs with the same cookies and storage.</summary>
+    public async Task<IPage> OpenTabAsync(string url)
+    {
+        var context = await _browser.NewContextAsync();
+        context.SetDefaultTimeout(TimeoutMilliseconds);
+        var page = await context.NewPageAsync();
+        await page.GotoAsync(url);
+        return page;
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var context in _browser.Contexts.ToList())

@@ -2,8 +2,10 @@ using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using ScenarioGrid.Cli.DevCluster;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Local;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Web.Security;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -51,6 +53,36 @@ public sealed class LocalClusterTests : IAsyncLifetime
         await page.GetByLabel("Pages of the run").GetByText("Replay").ClickAsync();
         await Expect(page.Locator("#reproduce pre")).ToContainTextAsync("trace small-01 --cluster local --cell");
         await Expect(page.Locator("nav .user")).ToContainTextAsync("Log out");
+    }
+
+    [SkippableFact]
+    public async Task Logging_out_ends_the_sessions_of_earlier_pages_and_of_other_tabs()
+    {
+        await using var browser = await Browser.StartAsync();
+        (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
+        var (viewer, line) = TokenFile.CreateToken("bob", Role.Viewer, DateTimeOffset.UtcNow.AddDays(1));
+        await File.AppendAllLinesAsync(Files.AcceptedTokensFile, [line]);
+        var first = await browser.OpenTabAsync(await CreateLinkAsync());
+        await first.GotoAsync(await CreateLinkAsync());
+        var second = await first.Context.NewPageAsync();
+        await second.GotoAsync(await CreateLinkAsync());
+
+        await first.GetByText("Log out").ClickAsync();
+
+        await Expect(first.GetByLabel("Token")).ToBeVisibleAsync();
+        for (var step = 0; step < 2; step++)
+        {
+            await first.GoBackAsync();
+            await Expect(first.GetByLabel("Token")).ToBeVisibleAsync();
+        }
+
+        await first.GetByLabel("Token").FillAsync(viewer);
+        await first.GetByLabel("Token").PressAsync("Enter");
+        await Expect(first.Locator("nav .user")).ToContainTextAsync("bob");
+        await second.Locator("nav a").First.ClickAsync();
+        await Expect(second.Locator("nav .user")).ToContainTextAsync("bob");
+        await first.GotoAsync(State.Urls[0].AbsoluteUri);
+        await Expect(first.Locator("nav .user")).ToContainTextAsync("bob");
     }
 
     [SkippableFact]
@@ -114,6 +146,12 @@ public sealed class LocalClusterTests : IAsyncLifetime
         await Expect(page.Locator("#limits tbody td:last-child")).ToHaveTextAsync(["theft", "busy-day"]);
         await page.GetByRole(AriaRole.Link, new() { Name = "bridge", Exact = true }).ClickAsync();
         await Expect(page.Locator("#differences")).ToContainTextAsync("Value locked");
+    }
+
+    private async Task<string> CreateLinkAsync()
+    {
+        var up = (await RunAsync("cluster", "up")).Expect(ExitCode.Ok);
+        return Regex.Match(up.Error, @"in a browser: (\S+)").Groups[1].Value;
     }
 
     private async Task LogInAsync(IPage page)

@@ -14,8 +14,8 @@ public partial class ComposeTests
         Services.Where(s => s.Key.StartsWith("silo", StringComparison.Ordinal));
 
     [Fact]
-    public void Every_service_is_hardened() =>
-        Violations.AssertNone(Services.SelectMany(s => FindHardeningGaps(s.Value, isOneOff: s.Key == "secrets")));
+    public void Every_service_is_hardened() => Violations.AssertNone(
+        Services.SelectMany(s => FindHardeningGaps(s.Value, isOneOff: s.Key is "secrets" or "certificate")));
 
     [Fact]
     public void The_grace_period_of_a_silo_exceeds_its_drain_time() => Violations.AssertNone(Silos

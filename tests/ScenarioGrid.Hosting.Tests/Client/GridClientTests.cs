@@ -39,8 +39,6 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
           - bridge.liquid.p50 > 5M USD
         """;
 
-    private string HttpAddress => HttpApi.GetUrl(silos.First)!;
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -48,7 +46,7 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
     {
         var campaign = Parse(Bridge);
         var progress = new ImmediateProgress();
-        await using var grid = await GridClient.ConnectAsync(usesHttp ? HttpAddress : $"redis://{silos.Redis.Address}");
+        await using var grid = await ConnectAsync(usesHttp);
 
         var result = await grid.RunAsync(campaign, progress);
 
@@ -62,7 +60,7 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
     public async Task The_stored_record_gives_the_result_without_the_engine(bool usesHttp)
     {
         var campaign = Parse(Bridge);
-        await using var grid = await GridClient.ConnectAsync(usesHttp ? HttpAddress : $"redis://{silos.Redis.Address}");
+        await using var grid = await ConnectAsync(usesHttp);
         var id = (await grid.SubmitAsync(campaign)).Campaign;
         var decided = await grid.GetResultAsync(id, campaign.Catalog);
 
@@ -84,7 +82,7 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
     public async Task A_record_counts_towards_the_store_and_is_removed_with_its_campaign()
     {
         var store = silos.First.Services.GetRequiredService<IJobStore>();
-        await using var grid = await GridClient.ConnectAsync(HttpAddress);
+        await using var grid = await ConnectAsync(usesHttp: true);
         var id = (await grid.SubmitAsync(Parse($"{Bridge}\nseed: 77"))).Campaign;
         await grid.GetResultAsync(id, BuiltInComponents.Catalog);
         var stored = await store.ReadAsync(StoreKeys.Record(id), StoreKeys.Campaign(id));
@@ -102,8 +100,8 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
         var large = Bridge.Replace("steps: 12", "steps: 4401", StringComparison.Ordinal)
             .Replace("< 2M USD", "< 15M USD", StringComparison.Ordinal);
         var campaign = Parse($"{large}\n  - bridge.delay.p50 < 30m\n{Today}");
-        await using var grid = await GridClient.ConnectAsync(HttpAddress);
-        using var browser = new HttpClient { BaseAddress = new(HttpApi.GetUrl(silos.Second)!) };
+        await using var grid = await ConnectAsync(usesHttp: true);
+        using var browser = silos.CreateClient(silos.Second);
 
         var id = (await grid.SubmitAsync(campaign)).Campaign;
         var result = await grid.GetResultAsync(id, BuiltInComponents.Catalog);
@@ -122,13 +120,17 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
             .Replace("paths: 32", "paths: 65536", StringComparison.Ordinal)
             .Replace("campaign: bridge", "campaign: endless", StringComparison.Ordinal);
         using var stop = new CancellationTokenSource();
-        await using var grid = await GridClient.ConnectAsync(HttpAddress);
+        await using var grid = await ConnectAsync(usesHttp: true);
 
         var run = grid.RunAsync(Parse(endless), new ImmediateProgress(stop.Cancel), stop.Token);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run);
         Assert.Equal(CampaignState.Cancelled, (await grid.Client.GetStatusAsync("endless-01")).State);
     }
+
+    private Task<GridClient> ConnectAsync(bool usesHttp) => usesHttp
+        ? GridClient.ConnectAsync(HttpApi.GetUrl(silos.First)!, new GridClientOptions { Token = silos.Token })
+        : GridClient.ConnectAsync($"redis://{silos.Redis.Address}");
 
     private static Campaign Parse(string text) => CampaignLoader.Parse(text, BuiltInComponents.Catalog);
 

@@ -54,7 +54,7 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_INSTANCES_PER_OWNER", "SCENARIOGRID_MONITORS_PER_OWNER",
                 "SCENARIOGRID_SNAPSHOT_MEGABYTES_PER_OWNER", "SCENARIOGRID_HISTORY_DAYS", "SCENARIOGRID_PUBLIC_URL",
                 "SCENARIOGRID_EVALUATION_MINUTES", "SCENARIOGRID_IMPORT_CACHE",
-                "SCENARIOGRID_CERTIFICATE_FILE",
+                "SCENARIOGRID_CERTIFICATE_FILE", "SCENARIOGRID_PORTS_UNSAFE", "SCENARIOGRID_LOCAL_FOLDER",
             ],
             Setting.All.Select(s => s.Environment));
         Assert.Equal("redisPasswordFile", Setting.RedisPasswordFile.Key);
@@ -103,9 +103,6 @@ public sealed class SiloSettingsTests : IDisposable
 
     [Theory]
     [InlineData("--otlp-protocol", "http", "grpc or http/protobuf")]
-    [InlineData("--http", "http://0.0.0.0:8080", "tokensFile")]
-    [InlineData("--http", "http://192.0.2.1:8080", "tokensFile")]
-    [InlineData("--http", "http://[::]:8080", "tokensFile")]
     [InlineData("--http", "https://127.0.0.1:8080", "terminate TLS")]
     [InlineData("--http", "http://grid.example:8080", "must be an IP address or localhost")]
     [InlineData("--http", "yes", "http://ADDRESS:PORT")]

@@ -1,6 +1,6 @@
 // Starts, kills and restarts Redis and silo processes on loopback, and calls their HTTP API.
 import { execFile, spawn } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -32,12 +32,15 @@ export async function waitFor(description, action) {
 export class Cluster {
   #processes = new Map();
   #urls = new Map();
+  #token = `sg_${randomBytes(32).toString('hex')}`;
   #redisPort;
 
   constructor(folder, getConnections) {
     this.folder = folder;
     this.getConnections = getConnections;
     this.passwordFile = this.#writeSecret('password', randomBytes(32).toString('hex'));
+    const hash = createHash('sha256').update(this.#token).digest('hex');
+    this.tokensFile = this.#writeSecret('tokens', `local operator ${hash} 2999-01-01T00:00:00Z\n`);
     process.once('exit', () => this.#processes.forEach(child => child.kill('SIGKILL')));
   }
 
@@ -67,8 +70,11 @@ export class Cluster {
       SCENARIOGRID_SILO_PORT: '0',
       SCENARIOGRID_GATEWAY_PORT: '0',
       SCENARIOGRID_HTTP: url,
+      SCENARIOGRID_TOKENS_FILE: this.tokensFile,
+      SCENARIOGRID_PORTS_UNSAFE: 'true',
       SCENARIOGRID_WORKERS: '1',
       SCENARIOGRID_REQUESTS_PER_SECOND: '1000',
+      SCENARIOGRID_SUBMITS_PER_MINUTE: '1000',
       SCENARIOGRID_MIN_INTERVAL_SECONDS: '2',
       SCENARIOGRID_CONNECTIONS_FILE: this.#writeSecret(`${name}.yaml`, JSON.stringify(this.getConnections(name))),
       DOTNET_TieredPGO: '0',
@@ -92,7 +98,8 @@ export class Cluster {
   /** Returns the body of a silo's response, or undefined if the request fails. */
   async getText(silo, route) {
     try {
-      const response = await fetch(this.#urls.get(silo) + route, { signal: AbortSignal.timeout(20_000) });
+      const headers = { Authorization: `Bearer ${this.#token}` };
+      const response = await fetch(this.#urls.get(silo) + route, { headers, signal: AbortSignal.timeout(20_000) });
       const text = await response.text();
       return response.ok ? text : undefined;
     } catch {
@@ -117,7 +124,8 @@ export class Cluster {
   async runCommand(...commandArguments) {
     const address = this.#urls.get(this.silos[0]);
     const all = [getAssembly('ScenarioGrid.Cli'), ...commandArguments, '--cluster', address];
-    const result = await promisify(execFile)('dotnet', all, { cwd: this.folder }).catch(error => error);
+    const env = { ...process.env, SCENARIOGRID_TOKEN: this.#token };
+    const result = await promisify(execFile)('dotnet', all, { cwd: this.folder, env }).catch(error => error);
     return { code: result.code ?? 0, output: result.stdout + result.stderr };
   }
 

@@ -28,7 +28,7 @@ start_silo() {
   spawn "silo$k" "$work/silo$k.log" "${launcher[@]}" ip netns exec "$net-$k" env \
     SCENARIOGRID_REDIS="$hub_ip:6379" SCENARIOGRID_ADDRESS="$ip" SCENARIOGRID_SILO_PORT=11111 \
     SCENARIOGRID_GATEWAY_PORT=30000 SCENARIOGRID_HTTP="http://$ip:8080" SCENARIOGRID_WORKERS="$workers" \
-    SCENARIOGRID_TOKENS_FILE="$work/tokens" SCENARIOGRID_CLUSTER_ID=faults \
+    SCENARIOGRID_TOKENS_FILE="$work/tokens" SCENARIOGRID_PORTS_UNSAFE=true SCENARIOGRID_CLUSTER_ID=faults \
     SCENARIOGRID_REQUESTS_PER_SECOND=10000 DOTNET_DbgEnableMiniDump=0 DOTNET_TieredPGO=0 \
     "$@" dotnet "$silo_dll"
 }

@@ -19,7 +19,8 @@ internal static class SiloCommand
             Arity = ArgumentArity.ZeroOrMore,
         };
         var command = new Command(Name, "Run one silo (a cluster node) in this process.\n\n"
-            + "Example: scenariogrid silo --redis 10.0.0.5:6379 --address 10.0.0.7 --http none") { settings };
+            + "Example: scenariogrid silo --redis 10.0.0.5:6379 --address 10.0.0.7 --certificate-file cluster.pfx "
+            + "--tokens-file tokens") { settings };
 
         // A command line that starts with 'silo' never reaches this action.
         command.SetAction(int (_) => throw new CommandException(ExitCode.Usage, "write all options after 'silo'"));

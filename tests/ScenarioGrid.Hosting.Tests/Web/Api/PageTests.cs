@@ -2,6 +2,7 @@ using System.Net;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Web.Http;
+using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Hosting.Tests.Web.Api;
 
@@ -136,7 +137,7 @@ public sealed class PageTests : IAsyncLifetime
 
         var response = await Post(reader, "/login", ("token", _server.Tokens[Role.Viewer]));
 
-        Assert.Matches(path, response.Headers.GetValues("Set-Cookie").Single());
+        Assert.Matches(path, response.Headers.GetValues("Set-Cookie").Single(IsSessionCookie));
     }
 
     [Fact]
@@ -151,6 +152,9 @@ public sealed class PageTests : IAsyncLifetime
         Assert.Equal("/login", (await second.GetAsync(link)).RequestMessage!.RequestUri!.AbsolutePath);
     }
 
+    private static bool IsSessionCookie(string header) =>
+        header.StartsWith(LoginSessions.CookieName, StringComparison.Ordinal);
+
     /// <summary>Creates a client that does not follow redirects.</summary>
     private HttpClient Browser() => new(new HttpClientHandler { AllowAutoRedirect = false, UseCookies = false })
     {
@@ -163,7 +167,7 @@ public sealed class PageTests : IAsyncLifetime
         var response = await Post(client, "/login", ("token", token));
         if (response.Headers.TryGetValues("Set-Cookie", out var cookies))
         {
-            client.DefaultRequestHeaders.Add("Cookie", cookies.Single().Split(';')[0]);
+            client.DefaultRequestHeaders.Add("Cookie", cookies.Single(IsSessionCookie).Split(';')[0]);
         }
 
         return await Text(response);

@@ -53,7 +53,7 @@ public sealed class TestApiServer : IAsyncDisposable
     /// <summary>Starts a server.</summary>
     /// <param name="limits">The limits. The default is high enough never to be reached.</param>
     /// <param name="time">The clock. The default is the system clock.</param>
-    /// <param name="hasTokens">True to require tokens.</param>
+    /// <param name="hasTokens">False to accept no token.</param>
     /// <param name="logEverything">True to log every category at every level.</param>
     /// <param name="trustedProxy">The network whose forwarded headers are trusted, or null.</param>
     /// <param name="logFormat">The format of the log.</param>

@@ -34,15 +34,15 @@ public class HostCheckTests
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("localhost:8080", null, true)]
-    [InlineData("LOCALHOST", "http://localhost", true)]
-    [InlineData("127.0.0.1:1234", "http://127.0.0.1:1234", false)]
-    [InlineData("[::1]:8080", "http://[::1]:8080", false)]
-    [InlineData("192.0.2.1:8080", null, true)]
-    [InlineData("grid.example", "https://grid.example", true)]
-    public async Task Allowed_hosts_and_same_origin_requests_are_served(string host, string? origin, bool hasTokens)
+    [InlineData("localhost:8080", null)]
+    [InlineData("LOCALHOST", "http://localhost")]
+    [InlineData("127.0.0.1:1234", "http://127.0.0.1:1234")]
+    [InlineData("[::1]:8080", "http://[::1]:8080")]
+    [InlineData("192.0.2.1:8080", null)]
+    [InlineData("grid.example", "https://grid.example")]
+    public async Task Allowed_hosts_and_same_origin_requests_are_served(string host, string? origin)
     {
-        await using var server = await TestApiServer.StartAsync(hasTokens: hasTokens);
+        await using var server = await TestApiServer.StartAsync();
         Assert.Equal(200, await GetStatusAsync(server, "GET", "/api/v1/campaigns", host, origin));
     }
 

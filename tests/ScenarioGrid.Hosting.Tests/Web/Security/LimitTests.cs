@@ -144,17 +144,17 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task The_local_user_of_a_silo_without_tokens_is_not_rate_limited()
+    public async Task A_server_without_tokens_serves_no_local_user()
     {
-        await using var server = await TestApiServer.StartAsync(new(), hasTokens: false);
+        await using var server = await TestApiServer.StartAsync(hasTokens: false);
         using var client = server.CreateClient(null);
-        for (var request = 0; request < 60; request++)
-        {
-            using var response = await client.PostAsync(Campaigns, new StringContent("x"));
-            Assert.Equal(HttpStatusCode.Accepted, response.StatusCode);
-        }
 
-        Assert.All(server.Service.Submissions, s => Assert.Equal(Caller.Local, s.Caller));
+        using var submitted = await client.PostAsync(Campaigns, new StringContent("x"));
+        using var metrics = await client.GetAsync("/metrics");
+
+        Assert.Equal(HttpStatusCode.Unauthorized, submitted.StatusCode);
+        Assert.Equal(HttpStatusCode.Unauthorized, metrics.StatusCode);
+        Assert.Empty(server.Service.Submissions);
     }
 
     private static byte[] CreateBody(int length)

@@ -59,13 +59,13 @@ public sealed class LoginSessionTests
         await using var server = await TestApiServer.StartAsync();
         var cookie = await LogInAsync(server);
         var parts = cookie.Value.Value!.Split('.');
-        var operatorId = server.Services.GetRequiredService<AcceptedTokens>().Tokens!.Find(
-            server.Tokens[Role.Operator])!.Id;
+        var operatorId = server.Services.GetRequiredService<AcceptedTokens>().Find(server.Tokens[Role.Operator])!.Id;
+        string Replace(int index, string text) => string.Join('.', [.. parts[..index], text, .. parts[(index + 1)..]]);
 
         string[] forgeries =
         [
-            $"{operatorId}.{parts[1]}.{parts[2]}", $"{parts[0]}.9{parts[1]}.{parts[2]}", $"{parts[0]}.{parts[1]}.",
-            server.Tokens[Role.Viewer],
+            Replace(0, operatorId), Replace(1, $"9{parts[1]}"), Replace(2, "another-browser"), Replace(3, "1"),
+            Replace(4, ""), server.Tokens[Role.Viewer],
         ];
         foreach (var forgery in forgeries)
         {
@@ -79,8 +79,8 @@ public sealed class LoginSessionTests
         await using var server = await TestApiServer.StartAsync();
         var session = (await LogInAsync(server)).Value.Value!;
         var access = server.Services.GetRequiredService<AcceptedTokens>();
-        var sameStore = server.Services.GetRequiredService<ILoginKeyStore>();
-        var otherStore = new LoginKeyStore(new MemoryStore(TimeProvider.System));
+        var sameStore = server.Services.GetRequiredService<ILoginStore>();
+        var otherStore = new LoginStore(new MemoryStore(TimeProvider.System));
 
         Assert.NotNull(await new LoginSessions(access, sameStore, TimeProvider.System).ValidateAsync(session));
         Assert.Null(await new LoginSessions(access, otherStore, TimeProvider.System).ValidateAsync(session));
@@ -129,7 +129,9 @@ public sealed class LoginSessionTests
     {
         using var form = new FormUrlEncodedContent([new("token", server.Tokens[Role.Viewer])]);
         using var response = await client.PostAsync("/login", form);
-        return SetCookieHeaderValue.Parse(Assert.Single(response.Headers.GetValues("Set-Cookie")));
+        return Assert.Single(
+            SetCookieHeaderValue.ParseList([.. response.Headers.GetValues("Set-Cookie")]),
+            cookie => cookie.Name == LoginSessions.CookieName);
     }
 
     private static async Task<HttpStatusCode> GetAsync(TestApiServer server, string path, SetCookieHeaderValue cookie)
