@@ -71,6 +71,7 @@ public static class ClusterCertificate
         options.OnAuthenticateAsServer = (_, server) =>
         {
             var tls = (SslServerAuthenticationOptions)server.SslServerAuthenticationOptions;
+            tls.ServerCertificateSelectionCallback = null;
             tls.ServerCertificateContext = context;
             tls.CertificateChainPolicy = CreateChainPolicy(certificate);
 
