@@ -39,7 +39,7 @@ x-hardened: &hardened
 x-silo: &silo
   <<: *hardened
   # Only silo-1 builds the image, because parallel builds of one tag collide. No registry has it, so it is never pulled.
-  image: &silo-image scenariogrid/silo:0.1.0
+  image: &silo-image scenariogrid/silo:0.2.0
   pull_policy: never
   # The image's non-root user. A numeric ID is used because a name could be mapped to root.
   user: "1654:1654"

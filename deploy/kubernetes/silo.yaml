@@ -54,7 +54,7 @@ spec:
       containers:
         - name: silo
           # A placeholder that can never be pulled. Build and push the image as described in docs/operations.md.
-          image: registry.invalid/scenariogrid/silo:0.1.0
+          image: registry.invalid/scenariogrid/silo:0.2.0
           ports:
             - {name: http, containerPort: 8080}
             - {name: silo, containerPort: 11111}

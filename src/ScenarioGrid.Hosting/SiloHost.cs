@@ -11,6 +11,7 @@ using Orleans.Configuration;
 using Orleans.Storage;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Network;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
@@ -188,7 +189,7 @@ internal static class SiloHost
     {
         var telemetry = services.AddOpenTelemetry();
         telemetry.ConfigureResource(resource => resource.AddService(
-            "scenariogrid", serviceNamespace: settings.ClusterId, serviceVersion: SiloProgram.Version,
+            "scenariogrid", serviceNamespace: settings.ClusterId, serviceVersion: EngineVersion.Release,
             serviceInstanceId: $"{settings.Address}:{settings.SiloPort}"));
         telemetry.WithMetrics(metrics => metrics.AddMeter(GridMeter.Name, "System.Runtime"));
         telemetry.WithMetrics(metrics => metrics.AddMeter(OrleansMeter).AddView(KeepOnlyGrainCounts));

@@ -26,10 +26,6 @@ public static class SiloProgram
                scenariogrid silo --health URL            exit with 0 if the URL returns status 200, otherwise with 1
         """;
 
-    /// <summary>The release number of the program.</summary>
-    public static string Version { get; } =
-        typeof(SiloProgram).Assembly.GetName().Version?.ToString(3) ?? "0.0.0";
-
     /// <summary>Runs a silo.</summary>
     /// <param name="args">The command-line arguments.</param>
     /// <param name="catalog">The built-in kinds. The kinds of plug-ins are added to them.</param>
