@@ -55,6 +55,7 @@ public sealed class ImportReuseTests : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
+    [Trait("Length", "Long")]
     public void Campaigns_from_includes_and_overrides_have_the_tables_of_the_files_that_they_name(int seed)
     {
         var random = new Random(seed);
@@ -95,7 +96,7 @@ public sealed class ImportReuseTests : IDisposable
     [Fact]
     public void Instances_that_name_the_same_files_share_one_import_wherever_their_options_are()
     {
-        Write("march/two.yaml", FormatInstance("two", Lender, ", rows: 256"));
+        Write("march/two.yaml", FormatInstance("two", Lender, "rows: 256, "));
         string[] includes = [WriteInstance("one", Lender, "march"), "march/two.yaml"];
         var text = CreateCampaign(includes, ["one: {positions: {rows: 256}}"]);
 
@@ -145,7 +146,7 @@ public sealed class ImportReuseTests : IDisposable
 
     private static string FormatInstance(string name, Input input, string options = "") =>
         $"scenario:\n  instances:\n    {name}: {{{input.Settings}, "
-        + $"{input.Key}: {{file: {input.File}{input.Options}{options}}}}}\n";
+        + $"{input.Key}: {{{options}file: {input.File}{input.Options}}}}}\n";
 
     private static string GetTable(Campaign campaign, string instance, Input input)
     {
