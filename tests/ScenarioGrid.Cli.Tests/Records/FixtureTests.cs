@@ -66,7 +66,8 @@ public sealed class FixtureTests : IDisposable
         Extract($"{release}/runs");
         var schema = JsonNode.Parse(File.ReadAllText(Repository.Path("docs/reference/report.schema.json")))!.AsObject();
 
-        var reports = Directory.GetFiles(_folder["runs"], RunLayout.Report, SearchOption.AllDirectories);
+        var reports = Directory.GetDirectories(_folder["runs"])
+            .SelectMany(run => Directory.GetFiles(run, RunLayout.Report)).ToList();
 
         Assert.NotEmpty(reports);
         Assert.All(reports, path => Assert.Empty(MiniSchema.Validate(schema, JsonNode.Parse(File.ReadAllText(path)))));

@@ -173,7 +173,7 @@ public class SnapshotQueueTests
         await monitor.PushAndRunAsync(StatusReason.Breach);
         monitor.Push(StatusReason.Checked);
         await monitor.Stored.UpdateAsync(
-            record => record!.Redefine(record with { Observed = new(monitor.Newest) }, monitor.Now));
+            record => record!.Redefine(record! with { Observed = new(monitor.Newest) }, monitor.Now));
         monitor.Outcome = _ => null;
 
         await DrainAsync(monitor);
