@@ -206,7 +206,12 @@ public sealed class AaveImporter(Address pool, LenderOptions options) : Importer
 
             if (reserve.PriceDescription.Length > 0)
             {
-                result.Facts.Read($"{symbol}.priceDescription", reserve.PriceDescription, "description()");
+                OracleFacts.AddLabel(result, symbol, reserve.PriceDescription);
+            }
+
+            if (reserve.FeedDescription.Length > 0)
+            {
+                OracleFacts.AddFeedLabel(result, symbol, reserve.FeedDescription);
             }
 
             if (reserve.Deficit is { IsZero: false } deficit)

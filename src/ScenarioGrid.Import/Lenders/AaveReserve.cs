@@ -1,5 +1,6 @@
 using System.Numerics;
 using ScenarioGrid.Import.Chains;
+using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Import.Lenders;
@@ -75,6 +76,9 @@ internal sealed class AaveReserve
 
     /// <summary>The price source's description of itself, which is empty if it has none.</summary>
     public string PriceDescription { get; private set; } = "";
+
+    /// <summary>The description of the feed that a stablecoin's adapter reads. It is empty for other sources.</summary>
+    public string FeedDescription { get; private set; } = "";
 
     /// <summary>The time until which liquidations are blocked after a pause, in seconds since 1970.</summary>
     public long GraceEnd { get; }
@@ -181,6 +185,7 @@ internal sealed class AaveReserve
             new(reserve.Token.Address, "balanceOf(address)", reserve.SupplyToken),
             new(reserve.SupplyToken, "scaledTotalSupply()"),
             OracleDescription.CreateCall(reserve.PriceSource ?? default),
+            new(reserve.PriceSource ?? default, "ASSET_TO_USD_AGGREGATOR()"),
             .. reserve.GetRateCalls(),
         ]);
         foreach (var (reserve, total) in reserves.Zip(totals))
@@ -191,9 +196,10 @@ internal sealed class AaveReserve
             reserve.Cash = total[total[2].Succeeded ? 2 : 3].GetUnsigned(0, 128);
             reserve._scaledSupply = total[4].Succeeded ? total[4].GetUnsigned(0, 128) : null;
             reserve.PriceDescription = OracleDescription.Decode(total[5]);
-            reserve.Rates = DecodeRates(total[6..10]) ?? DecodeRates(total[10..]);
+            reserve.Rates = DecodeRates(total[7..11]) ?? DecodeRates(total[11..]);
         }
 
+        await ReadFeedDescriptionsAsync(chain, reserves, totals.Select(total => total[6]));
         return reserves;
     }
 
@@ -226,6 +232,31 @@ internal sealed class AaveReserve
             ReserveFactor = ReserveFactor,
             Oracle = OracleDescription.Classify(Token.Stem, PriceDescription),
         };
+    }
+
+    private static async Task ReadFeedDescriptionsAsync(
+        ChainReader chain, AaveReserve[] reserves, IEnumerable<CallResult> answers)
+    {
+        var adapters = reserves.Zip(answers, (reserve, answer) => (Reserve: reserve, Feed: FindFeed(answer)))
+            .Where(adapter => !adapter.Feed.IsZero).ToList();
+        var texts = await chain.CallAsync(adapters.Select(adapter => OracleDescription.CreateCall(adapter.Feed)));
+        foreach (var (adapter, text) in adapters.Zip(texts))
+        {
+            adapter.Reserve.FeedDescription = OracleDescription.Decode(text);
+        }
+    }
+
+    /// <summary>Returns the address in an answer, or zero. Another contract may answer anything to that call.</summary>
+    private static Address FindFeed(CallResult answer)
+    {
+        try
+        {
+            return answer.Succeeded ? answer.GetAddress() : default;
+        }
+        catch (ImportException)
+        {
+            return default;
+        }
     }
 
     private static RateCurveParameters? DecodeRates(CallResult[] results)

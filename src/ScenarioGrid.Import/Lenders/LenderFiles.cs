@@ -139,7 +139,9 @@ internal sealed class LenderFiles
         var missing = new MissingOptions();
         _result.Campaign = StarterCampaign.Create(_book, files, null, problems, CreateQuestion(), missing)
             ?? throw new ImportException(ImportFailure.InvalidInput, DescribeFailure(problems));
-        _result.Advice = missing.Describe();
+        var unknown = _book.Assets.Where(asset => missing.Oracles.Contains(asset.Factor));
+        var labels = unknown.Select(asset => OracleFacts.QuoteLabels(_result, asset.Name)).OfType<string>();
+        _result.Advice = missing.Describe(labels);
     }
 
     private string DescribeFailure(DiagnosticBag problems) =>
@@ -165,16 +167,26 @@ internal sealed class LenderFiles
         }
     }
 
-    /// <summary>Returns the book with the oracles that the user states.</summary>
+    /// <summary>Returns the book with the oracles that the user states, and records them for an update.</summary>
     private PositionBook ApplyOracles(PositionBook book)
     {
-        var assets = book.Assets.ToArray();
+        var stated = new Dictionary<string, AssetOracle>(_options.EarlierOracles);
         foreach (var (name, oracle) in _options.Oracles)
         {
-            var followers = Enumerable.Range(0, assets.Length)
-                .Where(index => assets[index].Factor.Equals(name, StringComparison.OrdinalIgnoreCase)).ToList();
-            followers = followers.Count > 0 ? followers : [PriceFactorChoice.FindAsset(_tokens, name, "--oracle")];
-            followers.ForEach(index => assets[index] = assets[index] with { Oracle = oracle });
+            var named = book.Assets.Where(asset => asset.Factor.Equals(name, StringComparison.OrdinalIgnoreCase))
+                .ToList();
+            named = named.Count > 0 ? named : [book.Assets[PriceFactorChoice.FindAsset(_tokens, name, "--oracle")]];
+            named.ForEach(asset => stated[asset.Name] = oracle);
+        }
+
+        var assets = book.Assets.ToArray();
+        foreach (var (index, asset) in book.Assets.Index())
+        {
+            if (stated.TryGetValue(asset.Name, out var oracle))
+            {
+                assets[index] = asset with { Oracle = oracle };
+                OracleFacts.AddStated(_result, asset.Name, oracle);
+            }
         }
 
         return book with { Assets = assets };

@@ -36,6 +36,11 @@ public sealed record LenderOptions
     /// <summary>Oracles by the symbols of assets. They replace those that the importer infers.</summary>
     public IReadOnlyDictionary<string, AssetOracle> Oracles { get; init; } = new Dictionary<string, AssetOracle>();
 
+    /// <summary>The oracles that the user gave to an earlier import, by symbol. <see cref="Oracles"/> replace them.
+    /// </summary>
+    public IReadOnlyDictionary<string, AssetOracle> EarlierOracles { get; init; } =
+        new Dictionary<string, AssetOracle>();
+
     /// <summary>The Uniswap pools in which liquidators sell, by the symbol of the collateral.</summary>
     public IReadOnlyDictionary<string, Address> Venues { get; init; } = new Dictionary<string, Address>();
 }

@@ -23,8 +23,7 @@ internal static class MorphoOracle
         var descriptions = Array.ConvertAll(texts, OracleDescription.Decode);
         if (descriptions.Any(text => text.Length > 0))
         {
-            var joined = string.Join("; ", descriptions);
-            result.Facts.Read($"{collateral.Symbol}.priceDescription", joined, "description()");
+            OracleFacts.AddLabel(result, collateral.Symbol, string.Join("; ", descriptions));
         }
 
         return Classify(collateral.Stem, descriptions);
@@ -35,8 +34,7 @@ internal static class MorphoOracle
     {
         // Any other second feed may follow the market of a token that loses its peg together with the collateral.
         var ofToken = descriptions.Where(text => !IsMajorFeed(text)).ToArray();
-        var deciding = ofToken.Length > 0 ? ofToken : descriptions;
-        return deciding is [var only] ? OracleDescription.Classify(symbol, only) : null;
+        return ofToken is [var only] ? OracleDescription.Classify(symbol, only) : null;
     }
 
     private static bool IsMajorFeed(string description) => description is "ETH / USD" or "BTC / USD";

@@ -6,22 +6,19 @@ namespace ScenarioGrid.Import.Lenders;
 
 /// <summary>The classification of a price source by the text that its function description() returns.</summary>
 /// <remarks>
-/// The patterns are those of Chainlink's feeds and of Aave's price adapters. The feed of another asset, such as
-/// "BTC / USD" for tBTC, has no type, because the text does not show whether the two are the same token.
+/// The patterns are those of Chainlink's feeds and of Aave's price adapters. No text shows that a source follows the
+/// market, because its deployer chooses the text. "Capped USDe / USD" reads the feed of USDT in some of Aave's pools,
+/// and the issuer of msyrupUSD writes the price of "msyrupUSD/USD".
 /// </remarks>
 internal static class OracleDescription
 {
     /// <summary>The content of the column oracle, for the provenance of an import.</summary>
-    public const string ColumnContent = "the type, or empty if the description is not clear";
+    public const string ColumnContent =
+        "the type, or empty unless the description says that it ignores the market";
 
     private const StringComparison IgnoreCase = StringComparison.OrdinalIgnoreCase;
     private const string CappedPrefix = "Capped ";
     private const string RateSuffix = " Exchange Rate";
-
-    /// <summary>The gas tokens, whose wrappers have no market of their own.</summary>
-    private static readonly string[] GasTokens = ["ETH", "AVAX", "BNB", "MNT", "OKB", "POL", "XPL"];
-
-    private static readonly string[] Quotes = ["USD", "USD (USD Scaled)", "ETH", "BTC"];
 
     public static ContractCall CreateCall(Address source) => new(source, "description()");
 
@@ -62,12 +59,8 @@ internal static class OracleDescription
         {
             ["ONE USD"] => OracleType.Fixed,
             [var name, "USD"] when name.StartsWith("Fixed ", IgnoreCase) => OracleType.Fixed,
-            [var name, var quote] when IsToken(name, symbol) && Quotes.Contains(quote) => OracleType.Market,
             [var name, _, .., "USD"] when isCapped && name.Equals(symbol, IgnoreCase) => OracleType.ExchangeRate,
             _ => null,
         };
     }
-
-    private static bool IsToken(string name, string symbol) =>
-        name.Equals(symbol, IgnoreCase) || (GasTokens.Contains(name) && symbol.Equals("W" + name, IgnoreCase));
 }

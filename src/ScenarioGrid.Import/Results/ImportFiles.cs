@@ -114,9 +114,7 @@ public static class ImportFiles
 
     /// <summary>Returns the price factors of the import in a folder by symbol, or none if it has no import.</summary>
     public static IReadOnlyDictionary<string, string> ReadFactors(string folder) =>
-        (ReadProvenance(Path.Combine(folder, Provenance))?.Factors ?? [])
-            .Where(factor => factor is { Name: not null, Value: not null }).DistinctBy(factor => factor.Name)
-            .ToDictionary(factor => factor.Name, factor => factor.Value);
+        ByName(ReadProvenance(Path.Combine(folder, Provenance))?.Factors);
 
     /// <summary>Replaces the files of an earlier import. The campaign and all other files are kept.</summary>
     /// <exception cref="ImportException">A file of the user has the name of a new table.</exception>
@@ -143,6 +141,14 @@ public static class ImportFiles
             WriteFile(folder, name, text);
         }
     }
+
+    /// <summary>Returns the facts of the import in a folder by name, or none if it has no import.</summary>
+    internal static IReadOnlyDictionary<string, string> ReadFacts(string folder) =>
+        ByName(ReadProvenance(Path.Combine(folder, Provenance))?.Facts);
+
+    private static Dictionary<string, string> ByName(ImportedValue[]? values) => (values ?? [])
+        .Where(value => value is { Name: not null, Value: not null }).DistinctBy(value => value.Name)
+        .ToDictionary(value => value.Name, value => value.Value);
 
     /// <summary>Reads a file with the right to write, so that one in use stops the update before it begins.</summary>
     private static string ReadForUpdate(string path)
@@ -250,5 +256,6 @@ public static class ImportFiles
         return JsonSerializer.Serialize(provenance, Json) + "\n";
     }
 
-    private sealed record EarlierImport(string? Address, Dictionary<string, string>? Sha256, ImportedValue[]? Factors);
+    private sealed record EarlierImport(
+        string? Address, Dictionary<string, string>? Sha256, ImportedValue[]? Factors, ImportedValue[]? Facts);
 }

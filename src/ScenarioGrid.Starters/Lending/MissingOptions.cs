@@ -16,7 +16,10 @@ public sealed class MissingOptions
     private readonly List<string> _oracles = [];
     private readonly OrderedDictionary<string, double> _losses = [];
 
-    /// <summary>True if the oracle of a material pegged collateral is unknown. It is never guessed.</summary>
+    /// <summary>The price factors of material collateral whose oracle is unknown and must not be guessed.</summary>
+    public IReadOnlyList<string> Oracles => _oracles;
+
+    /// <summary>True if there is such a factor.</summary>
     public bool LacksOracles => _oracles.Count > 0;
 
     /// <summary>The oracles as the section <c>missing</c> of a campaign, or nothing.</summary>
@@ -29,13 +32,15 @@ public sealed class MissingOptions
         : [];
 
     /// <summary>Returns the reasons, and then all options on one line. It is null if nothing is missing.</summary>
-    public string? Describe()
+    /// <param name="oracleHints">Sentences that help the user to find the types of the oracles.</param>
+    public string? Describe(params IEnumerable<string> oracleHints)
     {
         List<string> lines = [];
         if (LacksOracles)
         {
-            lines.Add($"The oracle of a pegged collateral is unknown: {string.Join(", ", _oracles)}. Replace TYPE by "
+            lines.Add($"The oracle of a collateral is unknown: {string.Join(", ", _oracles)}. Replace TYPE by "
                 + "market, fixed, exchange-rate or floor:PRICE, or fill the column 'oracle' of the assets.");
+            lines.AddRange(oracleHints);
         }
 
         foreach (var asset in _losses.Where(loss => loss.Value is Quantity.None).Select(loss => loss.Key))

@@ -176,7 +176,9 @@ public sealed class StarterCampaign
         var changed = GetFactors(_proposal?.Risks.Collaterals.Union(_limits.GrowingCollaterals));
         bool IsLarge(StarterFactor factor) => _exposure.DefaultLimit < factor.Assets
             .Where(total => terms.IsCollateral(terms.IndexOfAsset(total.Asset.Name))).Sum(total => total.Supplied);
-        foreach (var factor in _factors.Where(f => f.LacksOracle(_factors) && (changed.Contains(f) || IsLarge(f))))
+        var isOnMorpho = _question.Protocol == LendingProtocol.Morpho;
+        var unknown = _factors.Where(factor => factor.LacksOracle(_factors, isOnMorpho, _limits.LookAlikes));
+        foreach (var factor in unknown.Where(factor => changed.Contains(factor) || IsLarge(factor)))
         {
             missing.AddOracle(factor.Name);
         }

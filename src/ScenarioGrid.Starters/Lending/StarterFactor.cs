@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Reserves;
 
 namespace ScenarioGrid.Starters.Lending;
 
@@ -111,10 +112,20 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
         return Array.ConvertAll(factors, factor => factor with { PegTarget = factor.FindUnderlying(factors) });
     }
 
-    /// <summary>Returns true if the factor is pegged and its oracle is unknown.</summary>
-    /// <remarks>An asset that was separated from the dollar or a volatile factor keeps that market feed.</remarks>
-    public bool LacksOracle(IEnumerable<StarterFactor> factors) => StatedOracle is null && AppearsPegged
-        && factors.Any(inFile => inFile.Name == FileFactor && inFile.AppearsPegged);
+    /// <summary>Returns true if the factor's oracle is unknown, and a market feed must not be assumed.</summary>
+    /// <remarks>
+    /// That holds for a pegged factor, unless it was separated from the dollar or a volatile factor and keeps that
+    /// market feed. On Morpho it holds for all but the major assets, because anyone can choose a market's oracle.
+    /// </remarks>
+    /// <param name="factors">All factors of the campaign.</param>
+    /// <param name="isOnMorpho">True if the lender follows the rules of Morpho Blue.</param>
+    /// <param name="lookAlikes">The symbols of major assets that stand for other tokens in the book.</param>
+    public bool LacksOracle(IEnumerable<StarterFactor> factors, bool isOnMorpho, IEnumerable<string> lookAlikes)
+    {
+        var isPegged = AppearsPegged && factors.Any(inFile => inFile.Name == FileFactor && inFile.AppearsPegged);
+        var isMajor = Assets.All(total => MajorAssets.Contains(total.Asset) && !lookAlikes.Contains(total.Asset.Name));
+        return StatedOracle is null && (isPegged || (isOnMorpho && !isMajor));
+    }
 
     /// <summary>Returns the factor with a market that has none of some names, as a lender may have that of a token.
     /// </summary>

@@ -87,8 +87,9 @@ public sealed class SystemCampaign
             .Where(total => total.Asset.Factor == factor.Name)
             .Where(total => lender.Book.IsCollateral(lender.Book.IndexOfAsset(total.Asset.Name)))
             .Sum(total => total.Supplied);
-        var unknown = _factors.Where(factor => factor.LacksOracle(_factors));
-        foreach (var factor in unknown.Where(factor => _system.Lenders.Any(lender => IsLarge(lender, factor))))
+        bool IsNeeded(StarterFactor factor) => _system.Lenders.Any(
+            lender => IsLarge(lender, factor) && factor.LacksOracle(_factors, lender.Member.IsMorpho, lookAlikes: []));
+        foreach (var factor in _factors.Where(IsNeeded))
         {
             missing.AddOracle(factor.Name);
         }

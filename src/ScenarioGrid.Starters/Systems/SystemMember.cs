@@ -37,6 +37,10 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     /// <summary>True for Maker, which reads its prices with a delay.</summary>
     internal bool IsMaker => Instance.Kind.Name == "maker-lending";
 
+    /// <summary>True for a lender with the rules of Morpho Blue.</summary>
+    internal bool IsMorpho => Instance.Kind.IndexOf("rules") is >= 0 and var index
+        && Instance.Kind.Parameters[index].Choices?[(int)Instance.Values[index]] == "morpho-blue";
+
     internal bool IsVenue => Instance.Kind.Family == Family.Venues;
 
     /// <summary>True for a bridge that locks an asset and mints claims on it.</summary>

@@ -4,7 +4,6 @@ using ScenarioGrid.Import.Lenders;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Import.Rpc;
 using ScenarioGrid.Import.Tests.Nodes;
-using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Import.Tests.Lenders;
 
@@ -12,6 +11,7 @@ namespace ScenarioGrid.Import.Tests.Lenders;
 /// <remarks>The functions and the event have the signatures of the ABIs in @morpho-org/morpho-ts 2.8.0.</remarks>
 public sealed class PublicAllocatorTests
 {
+    private const string RealWeth = "0xC02aaA39b223FE8D0A0e5C4F27eAD9083C756Cc2";
     private const long Unit = 1_000_000;
     private const long SharesPerUnit = 1_000_000;
     private const int MarketId = 7;
@@ -47,7 +47,6 @@ public sealed class PublicAllocatorTests
         Assert.Equal(5000 + 300, book.Assets[1].Reallocatable);
         Assert.Equal(200, book.Assets[1].Cash);
         Assert.Equal(1000, book.Assets[1].Supplied);
-        Assert.Equal(OracleType.Market, book.Assets[0].Oracle?.Type);
         Assert.DoesNotContain(result.Warnings, warning => warning.Contains("reallocatable"));
     }
 
@@ -155,6 +154,26 @@ public sealed class PublicAllocatorTests
             var error = await Assert.ThrowsAsync<ImportException>(() => ImportAsync(address));
             Assert.Equal(ImportFailure.InvalidInput, error.Failure);
         }
+    }
+
+    [Theory]
+    [InlineData("mHYPER", RealWeth, true)]
+    [InlineData("WETH", "0x0000000000000000000000000000000000000bad", true)]
+    [InlineData("WETH", RealWeth, false)]
+    public async Task A_market_needs_the_type_of_its_oracle_unless_the_collateral_is_a_major_asset(
+        string symbol, string address, bool isAsked)
+    {
+        const long Lltv = 860_000_000_000_000_000;
+        var token = Address.Parse(address);
+        _node.ChainId = 1;
+        _node.DefineToken(token, symbol, decimals: 6)
+            .Define(Morpho, "idToMarketParams(bytes32)", FakeNode.At(3), token, FakeNode.At(5), 0, Lltv)
+            .Define(FakeNode.At(6), "description()", _ => FakeNode.Text($"{symbol}/USD"));
+
+        var result = await ImportAsync(Allocator);
+
+        Assert.Null(ImportedBook.Read(result).Assets[0].Oracle);
+        Assert.Equal(isAsked, result.Campaign.Contains("missing:", StringComparison.Ordinal));
     }
 
     private void DefineMarket()

@@ -88,11 +88,9 @@ internal sealed class ImportSubcommand
         ? address
         : throw new CommandException(ExitCode.Usage, $"{name} must be {Address.Format}");
 
-    /// <summary>Returns the price factors of the import that the command updates, if any.</summary>
-    public static IReadOnlyDictionary<string, string> ReadEarlierFactors(ParseResult parsed) =>
-        parsed.GetValue<bool>(UpdateOption)
-            ? ImportFiles.ReadFactors(parsed.GetValue<string>(FolderOption)!)
-            : new Dictionary<string, string>();
+    /// <summary>Returns the folder of the import that the command updates, or null.</summary>
+    public static string? FindUpdatedFolder(ParseResult parsed) =>
+        parsed.GetValue<bool>(UpdateOption) ? parsed.GetValue<string>(FolderOption) : null;
 
     private static void Print(ImportResult result, Terminal terminal)
     {

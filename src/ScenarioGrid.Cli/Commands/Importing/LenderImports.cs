@@ -3,6 +3,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Import.Chains;
 using ScenarioGrid.Import.Lenders;
+using ScenarioGrid.Import.Results;
 
 namespace ScenarioGrid.Cli.Commands.Importing;
 
@@ -45,7 +46,7 @@ internal sealed class LenderImports
     private readonly Option<string[]> _oracles = new("--oracle")
     {
         Description = "Oracle of a price factor or an asset: market, fixed, exchange-rate or floor:PRICE, such as "
-            + "STETH=exchange-rate; repeatable [default: inferred from its description]",
+            + "STETH=exchange-rate; repeatable",
         HelpName = "factor=type",
     };
 
@@ -110,7 +111,7 @@ internal sealed class LenderImports
         CommonOptions.Require(logRange is null or (>= 1 and <= int.MaxValue), "--log-range must be from 1 to 2^31 - 1");
         CommonOptions.Require(logRange is null || borrowers is null || fromBlock is not null,
             "--log-range has no effect, because --borrowers without --from-block scans no logs");
-        return new LenderOptions
+        var options = new LenderOptions
         {
             FromBlock = fromBlock,
             MaxLogRange = logRange,
@@ -120,9 +121,15 @@ internal sealed class LenderImports
             Accepted = parsed.GetValue(_accept) ?? [],
             Oracles = CommonOptions.ParsePairs(parsed, _oracles)
                 .ToDictionary(pair => pair.Key, pair => FactorOptions.ParseOracle(pair.Value)),
-            EarlierFactors = ImportSubcommand.ReadEarlierFactors(parsed),
             Venues = CommonOptions.ParsePairs(parsed, _venues).ToDictionary(
                 pair => pair.Key, pair => ImportSubcommand.ParseAddress(pair.Value, $"the pool of --venue {pair.Key}")),
         };
+        return ImportSubcommand.FindUpdatedFolder(parsed) is { } earlier
+            ? options with
+            {
+                EarlierFactors = ImportFiles.ReadFactors(earlier),
+                EarlierOracles = OracleFacts.ReadStated(earlier),
+            }
+            : options;
     }
 }

@@ -52,8 +52,9 @@ public sealed class AdverseCaseTests : IDisposable
     [InlineData("long-tail-low-lltv", false)]
     public async Task A_flash_crash_of_a_long_tail_token_outruns_liquidations_at_a_high_LTV(string book, bool fails)
     {
-        var ended = await RunAsync(
-            "morpho --accept CRV=5M --depth CRV=300k", GetBook(book), "--set", "current={}", "--set", "change={}");
+        const string Options = "morpho --accept CRV=5M --depth CRV=300k --oracle CRV=market";
+
+        var ended = await RunAsync(Options, GetBook(book), "--set", "current={}", "--set", "change={}");
 
         int[] expected = fails ? [ExitCode.LimitViolated] : [ExitCode.Ok, ExitCode.Open];
         Assert.Contains(ended.Exit, expected);
