@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Analysis.Assessment;
 
@@ -16,6 +17,9 @@ internal sealed record Caveats(
     public Campaign Campaign => Context.Campaign;
 
     public ExposureCache Exposures => ExposureCache.Of(Campaign);
+
+    /// <summary>The system of the described configuration in the base case.</summary>
+    public WiredSystem Wired => field ??= new WiredSystem(Exposures.Plan, Cell.Settings);
 
     /// <summary>The current configuration and then the described one, each once.</summary>
     public IEnumerable<EvaluatedCell> ComparedCells =>

@@ -72,7 +72,7 @@ internal sealed class RiskFindings(Caveats run)
             yield return Note(FindingCode.RiskierLoans);
         }
 
-        foreach (var peg in run.Exposures.Pegs.Where(peg => !peg.HasFailureLimit))
+        foreach (var peg in run.Exposures.GetPegs(_cell).Where(peg => !peg.HasFailureLimit))
         {
             var finding = Note(FindingCode.PegFailure, peg.Failure.Factor) with { Parent = peg.Lender };
             yield return finding.With("loss", peg.Failure.LossIfWorthless);

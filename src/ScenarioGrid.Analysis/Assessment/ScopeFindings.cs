@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 using static ScenarioGrid.Analysis.Assessment.Caveats;
@@ -12,23 +13,43 @@ namespace ScenarioGrid.Analysis.Assessment;
 /// <summary>The findings on what a run assumes, and on what it does not test.</summary>
 internal sealed class ScopeFindings(Caveats run)
 {
-    private static readonly string[] FixedOracles = ["fixed-price-oracle", "exchange-rate-oracle", "discount-oracle"];
+    /// <summary>The input of a chain that stops its blocks.</summary>
+    private const string Halted = "halted";
 
     /// <summary>The rules that were compared with the protocols' contracts (docs/validation.md).</summary>
     private static readonly string[] CheckedRules = ["aave-3.0", "aave-3.6", "morpho-blue"];
 
-    private readonly Campaign _campaign = run.Campaign;
+    private readonly Campaign _campaign = run.Wired.Campaign;
+    private readonly WiredSystem _system = run.Wired;
 
     private IEnumerable<InstanceSpec> Lenders => _campaign.Instances.Where(spec => spec.Kind.Family == Family.Lending);
 
-    public IEnumerable<Finding> List() =>
-        [.. ListInputs(), .. ListLending(), .. ListChangeRisks(), .. ListTactics(), .. ListOtherRisks()];
+    /// <summary>The inputs that any named case sets, in the base case or in a stress case.</summary>
+    private List<StressedInput> Stressed => field ??=
+    [
+        .. from system in ListStressedSystems().Prepend(_system)
+           from namedCase in Enumerable.Range(0, _campaign.NamedCases.Count)
+           from input in system.ListStressedInputs(namedCase)
+           select input,
+    ];
 
-    private static IEnumerable<string> GetLinks(InstanceSpec spec) => spec.Slots.Values.SelectMany(names => names);
+    public IEnumerable<Finding> List() =>
+    [
+        .. ListInputs(), .. ListLending(), .. ListChangeRisks(), .. ListTactics(), .. ListHalts(), .. ListOtherRisks(),
+    ];
+
+    private static bool IgnoresMarket(InstanceSpec oracle) =>
+        oracle.Kind.HasConstantPrice || oracle.Kind.Type.IsDefined(typeof(IgnoresMarketAttribute), inherit: true);
 
     /// <summary>Returns one finding about several instances, or none if there is no instance.</summary>
     private static Finding[] ForAll(IEnumerable<InstanceSpec> instances, FindingCode code) =>
         string.Join(", ", instances.Select(spec => spec.Name)) is { Length: > 0 } names ? [Note(code, names)] : [];
+
+    /// <remarks>The case that combines the uncertainties has only values that another case has too.</remarks>
+    private IEnumerable<WiredSystem> ListStressedSystems() =>
+        from stress in _campaign.StressCases.All
+        where stress.Settings is not null && run.Cell.StressCases.Any(evaluated => evaluated.Name == stress.Name)
+        select new WiredSystem(run.Exposures.Plan, [.. run.Cell.Settings, .. stress.Settings!]);
 
     private double? GetValue(InstanceSpec spec, string parameter) => spec.Kind.IndexOf(parameter) is >= 0 and var index
         ? new ScenarioInputs(_campaign, run.Cell.Settings).GetValue($"{spec.Name}.{parameter}", spec.Values[index])
@@ -64,14 +85,13 @@ internal sealed class ScopeFindings(Caveats run)
     {
         var instances = _campaign.Instances;
         List<Finding> findings = [.. ForAll(instances.Where(spec => spec.FilledCaps.Any()), FindingCode.CapsFilled)];
-        var used = instances.IntersectBy(Lenders.SelectMany(GetLinks), spec => spec.Name).ToList();
-        var oracles = used.Where(spec => FixedOracles.Contains(spec.Kind.Name));
+        var oracles = instances.Intersect(Lenders.SelectMany(_system.FindOracles)).Where(IgnoresMarket);
         var byConcern = oracles.GroupBy(feed => run.Change?.ConcernsOracle(feed.Name));
         findings.AddRange(byConcern.SelectMany(alike => ForAll(alike, FindingCode.OracleIgnoresMarket)));
 
         var hasBook = _campaign.Inputs.Any(input => input.Summary.GetFigure("borrowers") > 0);
-        var venues = used.Where(spec => hasBook && spec.Kind.IndexOf("depthAt2Percent") >= 0 && spec.Inputs.Count == 0);
-        findings.AddRange(ForAll(venues, FindingCode.DepthAssumed));
+        var venues = instances.Intersect(Lenders.SelectMany(_system.FindVenues));
+        findings.AddRange(ForAll(venues.Where(spec => hasBook && spec.Inputs.Count == 0), FindingCode.DepthAssumed));
 
         string[] switches = [WellKnownNames.Parameters.BorrowersAdapt, WellKnownNames.Parameters.TradersAdapt];
         var adapted = instances.Where(spec => switches.Any(name => GetValue(spec, name) > 0));
@@ -111,14 +131,13 @@ internal sealed class ScopeFindings(Caveats run)
     /// <summary>Returns the new collaterals whose oracle, or a source of it, no attack manipulates.</summary>
     private IEnumerable<string> FindListingsWithoutManipulation((InstanceSpec Lender, BookComparison Comparison) book)
     {
-        var instances = _campaign.Instances;
-        var targets = instances.Where(spec => spec.Kind.Name == "twap-manipulation").SelectMany(GetLinks).ToHashSet();
-        bool IsManipulated(string name) => instances.Any(spec => spec.Name == name && spec.Kind.Family == Family.Oracles
-            && (targets.Contains(name) || GetLinks(spec).Any(IsManipulated)));
+        static bool SetsPrice(InstanceSpec spec) => spec.Kind.Family is Family.Oracles or Family.Venues;
+        bool IsManipulated(InstanceSpec oracle) => _system.FindSources(oracle, SetsPrice)
+            .Any(source => Stressed.Exists(input => input.IsAttacked && input.Target.Name == source.Name));
         foreach (var asset in ChangedAsset.List(book.Comparison).Where(asset => asset.IsListing))
         {
             var slot = $"{FactorPricing.OraclesKey}.{asset.Proposed.Asset.Factor}";
-            var oracles = book.Lender.Slots.GetValueOrDefault(slot) ?? [];
+            var oracles = _system.ListUsed(book.Lender, slot);
             if (book.Comparison.Proposed.GetOpenModes(asset.Index).Any() && !oracles.Any(IsManipulated))
             {
                 yield return asset.Name;
@@ -148,14 +167,28 @@ internal sealed class ScopeFindings(Caveats run)
         }
     }
 
+    /// <summary>Reports the chains on which a limit depends and that are never down. Without limits, all count.
+    /// </summary>
+    /// <remarks>They are named only if the campaign halts another chain.</remarks>
+    private IEnumerable<Finding> ListHalts()
+    {
+        static bool IsChain(InstanceSpec spec) => spec.Kind.Family is Family.Chains or Family.Rollups;
+        var halted = Stressed.Where(input => input.Port == Halted && IsChain(input.Target))
+            .Select(input => input.Target.Name).ToHashSet();
+        var judged = _campaign.Limits.Count > 0 ? _campaign.Limits.SelectMany(ListOwners) : _campaign.Instances;
+        var sources = judged.Distinct().SelectMany(owner => _system.FindSources(owner));
+        var running = _campaign.Instances.Where(IsChain).Intersect(sources).ExceptBy(halted, chain => chain.Name);
+        return ForAll(running, FindingCode.HaltNotTested)
+            .Select(finding => halted.Count > 0 ? finding : finding with { Subject = null });
+    }
+
+    /// <summary>Returns the instances whose measures or exact figures a limit bounds.</summary>
+    private IEnumerable<InstanceSpec> ListOwners(LimitSpec limit) =>
+        _campaign.GetTerms(limit).Select(term => _campaign.Instances[_campaign.Measures[term].Instance])
+            .Concat(_campaign.Measures[limit.Measure].FigureTerms.Select(term => _system.Resolve(term.Owner)));
+
     private IEnumerable<Finding> ListOtherRisks()
     {
-        if (_campaign.Instances.Any(spec => spec.Kind.Family is Family.Chains or Family.Rollups)
-            && _campaign.Shocks.All(shock => shock.Kind.Name != WellKnownNames.Kinds.ChainHalt))
-        {
-            yield return Note(FindingCode.HaltNotTested);
-        }
-
         if (run.Cell.StressCases.Count == 0)
         {
             yield return Note(FindingCode.StressNotTested);

@@ -14,15 +14,13 @@ public sealed class ExposureCache
     private static readonly ConditionalWeakTable<Campaign, ExposureCache> Known = [];
 
     private readonly ConcurrentDictionary<long, ConfigurationExposure> _byCell = [];
+    private readonly ConcurrentDictionary<long, IReadOnlyList<PeggedCollateral>> _pegsByCell = [];
     private readonly Campaign _campaign;
 
     private ExposureCache(Campaign campaign) => _campaign = campaign;
 
     /// <summary>The plan from which the parameters of a configuration are read.</summary>
     public ScenarioPlan Plan => field ??= new ScenarioPlan(_campaign);
-
-    /// <summary>The pegged collateral of all lenders.</summary>
-    public IReadOnlyList<PeggedCollateral> Pegs => field ??= PeggedCollateral.Find(_campaign);
 
     /// <summary>The books that differ between the current configuration and the proposal.</summary>
     internal IReadOnlyList<(InstanceSpec Lender, BookComparison Comparison)> ChangedBooks => field ??= CompareBooks();
@@ -34,6 +32,13 @@ public sealed class ExposureCache
     /// <remarks>The figures of books are left out, because reports show them in tables of their own.</remarks>
     public ConfigurationExposure Get(long cell) => _byCell.GetOrAdd(
         cell, _ => ConfigurationExposure.Compute(new ExactAnalysis(Plan, Plan.Cells.Settings(cell)), HasNoBook));
+
+    /// <summary>Returns the system of a configuration in the base case.</summary>
+    public WiredSystem GetSystem(long cell) => new(Plan, Plan.Cells.Settings(cell));
+
+    /// <summary>Returns the pegged collateral of all lenders in a configuration.</summary>
+    public IReadOnlyList<PeggedCollateral> GetPegs(long cell) =>
+        _pegsByCell.GetOrAdd(cell, _ => PeggedCollateral.Find(GetSystem(cell)));
 
     private static bool HasNoBook(ComponentKind kind) => !kind.Data.OfType<PositionBook>().Any();
 

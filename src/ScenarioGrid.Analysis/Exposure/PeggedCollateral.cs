@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Positions;
@@ -18,26 +19,32 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
     public bool HasFailureLimit { get; init; }
 
     /// <summary>Returns the pegged collateral of all lenders, with the smallest breaching discount first.</summary>
-    public static IReadOnlyList<PeggedCollateral> Find(Campaign campaign) =>
-        [.. campaign.Instances.SelectMany(lender => Find(campaign, lender)).OrderBy(peg => peg.Failure.Rank)];
+    public static IReadOnlyList<PeggedCollateral> Find(WiredSystem system) =>
+        [.. system.Campaign.Instances.SelectMany(lender => Find(system, lender)).OrderBy(peg => peg.Failure.Rank)];
 
-    private static IEnumerable<PeggedCollateral> Find(Campaign campaign, InstanceSpec lender)
+    private static IEnumerable<PeggedCollateral> Find(WiredSystem system, InstanceSpec lender)
     {
         if (lender.Kind.Data.OfType<PositionBook>().FirstOrDefault() is not { } book)
         {
             yield break;
         }
 
-        InstanceSpec? GetMarket(string factor) =>
-            FindMarket(campaign, lender, book.Pricing is null ? Slots.Router : $"{FactorPricing.RoutersKey}.{factor}");
+        InstanceSpec? GetMarket(string factor)
+        {
+            var slot = book.Pricing is null ? Slots.Router : $"{FactorPricing.RoutersKey}.{factor}";
+            return system.ListUsed(lender, slot).Select(system.FindMarket).FirstOrDefault();
+        }
+
+        var campaign = system.Campaign;
         foreach (var factor in PegFailure.FindCollateralFactors(book))
         {
             if (GetMarket(factor) is { } market && IsPegged(market))
             {
                 var dependants = (book.Pricing?.Factors ?? [])
-                    .Where(other => GetSlot(GetMarket(other), Slots.Underlying).Contains(market.Name));
+                    .Where(other => GetMarket(other) is { } own
+                        && system.ListUsed(own, Slots.Underlying).Contains(market));
                 var failure = PegFailure.Compute(book, factor, dependants, FindLimit(campaign, lender));
-                yield return new PeggedCollateral(lender.Name, failure, FindTestedDiscount(campaign, market))
+                yield return new PeggedCollateral(lender.Name, failure, FindTestedDiscount(system, market))
                 {
                     HasFailureLimit = LimitsFailure(campaign, lender, book, factor),
                 };
@@ -54,24 +61,9 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
         return collaterals.All(asset => limited.Contains(asset.Name));
     }
 
-    private static IReadOnlyList<string> GetSlot(InstanceSpec? instance, string slot) =>
-        instance?.Slots.GetValueOrDefault(slot) ?? [];
-
     private static bool IsPegged(InstanceSpec market) =>
         market.Kind.IndexOf(Parameters.AssetClass) is >= 0 and var index
         && (AssetClass)market.Values[index] == AssetClass.Pegged;
-
-    /// <summary>Returns the market of the venue in a lender's slot, or that of a router's venues.</summary>
-    private static InstanceSpec? FindMarket(Campaign campaign, InstanceSpec lender, string slot)
-    {
-        IEnumerable<InstanceSpec> Resolve(IEnumerable<string> names) =>
-            names.SelectMany(name => campaign.Instances.Where(instance => instance.Name == name));
-
-        var routers = Resolve(GetSlot(lender, slot)).ToList();
-        var venues = routers.SelectMany(router => router.Slots.Values).SelectMany(Resolve)
-            .Where(instance => instance.Kind.Family != Family.Chains);
-        return Resolve(routers.Concat(venues).SelectMany(venue => GetSlot(venue, Slots.Market))).FirstOrDefault();
-    }
 
     /// <summary>Returns the lowest upper limit in dollars on a lender's final or peak bad debt, or null.</summary>
     private static double? FindLimit(Campaign campaign, InstanceSpec lender)
@@ -83,11 +75,13 @@ public sealed record PeggedCollateral(string Lender, PegFailure Failure, double?
             .Min(limit => (double?)limit.Limit);
     }
 
-    private static double? FindTestedDiscount(Campaign campaign, InstanceSpec market)
+    private static double? FindTestedDiscount(WiredSystem system, InstanceSpec market)
     {
+        var campaign = system.Campaign;
+
         // In a market without a peg ratio, a shock also contains the move of the underlying asset.
         var hasPegRatio = campaign.IndexOfMeasure($"{market.Name}.{Ports.PegRatio}") >= 0;
-        var shocks = campaign.Shocks.Where(shock => shock.Targets.Contains(market.Name)).ToList();
+        var shocks = campaign.Shocks.Where(shock => shock.Targets.Select(system.Resolve).Contains(market)).ToList();
         if (!hasPegRatio || !shocks.TrueForAll(shock => IsFixedPriceMove(campaign, shock)))
         {
             return null;

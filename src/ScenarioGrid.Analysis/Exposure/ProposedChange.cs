@@ -46,8 +46,16 @@ public sealed class ProposedChange
         || Assets.Any(asset => asset.Current.Asset.Factor.Equals(factor, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Returns false for an oracle that prices only factors which the proposal does not concern.</summary>
-    public bool ConcernsOracle(string oracle) => Books.Count == 0 || Books.SelectMany(book => book.Lender.Slots)
-        .Any(s => s.Value.Contains(oracle) && (s.Key.Split('.', 2) is not [_, var factor] || Concerns(factor)));
+    public bool ConcernsOracle(string oracle)
+    {
+        var system = _cache.GetSystem(Proposal.Index);
+        var priced =
+            from book in Books
+            from slot in system.ListSlots(book.Lender)
+            where system.ListUsed(book.Lender, slot).SelectMany(system.FindOracles).Any(used => used.Name == oracle)
+            select slot;
+        return Books.Count == 0 || priced.Any(slot => slot.Split('.', 2) is not [_, var factor] || Concerns(factor));
+    }
 
     /// <summary>Returns the new mode of which an axis is a term or a member, or null.</summary>
     public BookMode? FindNewMode(Axis axis) => Books.Where(book => !axis.IsGroup && book.Lender.Name == axis.Owner)

@@ -12,12 +12,14 @@ namespace ScenarioGrid.Analysis.Gating;
 /// <param name="settings">The settings of a configuration, followed by the values of any uncertainties.</param>
 internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
 {
-    private readonly Campaign _campaign = plan.WiringVariants.ResolveCampaign(plan.Campaign, settings);
+    private readonly WiredSystem _system = new(plan, settings);
 
-    private IReadOnlyList<NamedCase> Cases => _campaign.NamedCases;
+    private Campaign Campaign => _system.Campaign;
+
+    private IReadOnlyList<NamedCase> Cases => Campaign.NamedCases;
 
     private List<MeasureSpec> Limited =>
-        field ??= [.. _campaign.Limits.SelectMany(_campaign.GetTerms).Select(term => _campaign.Measures[term])];
+        field ??= [.. Campaign.Limits.SelectMany(Campaign.GetTerms).Select(term => Campaign.Measures[term])];
 
     /// <summary>Returns true for an attack that spends stolen funds.</summary>
     public static bool IsThief(InstanceSpec attack) => attack.Kind.Type.IsDefined(typeof(FollowsTheftAttribute), true);
@@ -26,7 +28,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     public Finding? FindGap()
     {
         var unlimited = new Finding(FindingCode.CaseNotLimited, FindingSeverity.Error);
-        if (_campaign.Limits.All(limit => _campaign.Measures[limit.Measure].IsSetting))
+        if (Campaign.Limits.All(limit => Campaign.Measures[limit.Measure].IsSetting))
         {
             return unlimited;
         }
@@ -56,7 +58,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     {
         var thefts =
             from loss in Limited.Where(IsLoss)
-            from lender in FindSources(GetOwner(loss))
+            from lender in _system.FindSources(GetOwner(loss))
             where lender.Kind.Family == Family.Lending
             from theft in ListThefts(loss.Case, lender)
             select theft;
@@ -65,16 +67,16 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
 
     private IEnumerable<UnusedTheft> ListThefts(int namedCase, InstanceSpec lender)
     {
-        var venues = ListUsed(lender)
+        var venues = _system.ListUsed(lender)
             .Where(used => used.Kind.Family is Family.Venues or Family.Balancers or Family.Routes);
         var takesPledges = lender.Kind.FindPort("attackCollateral") is not null;
         foreach (var venue in venues)
         {
-            foreach (var token in FindSources(venue).Where(source => source.Kind.Family == Family.Markets))
+            foreach (var token in _system.FindSources(venue).Where(source => source.Kind.Family == Family.Markets))
             {
-                var sold = FindMarket(venue)!;
+                var sold = _system.FindMarket(venue) ?? token;
                 var isAccepted = takesPledges && IsBackedBy(sold, token);
-                var bridges = token.Slots.GetValueOrDefault("bridge", []).Select(FindInstance);
+                var bridges = _system.ListUsed(token, "bridge");
                 if (bridges.FirstOrDefault() is { } bridge && !HasThief(namedCase, bridge, isAccepted ? lender : null))
                 {
                     yield return new(namedCase, bridge.Name, token.Name, sold == token ? venue.Name : FindVenue(token))
@@ -86,26 +88,23 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         }
     }
 
-    private InstanceSpec? FindMarket(InstanceSpec venue) =>
-        FindSources(venue).Find(source => source.Kind.Family == Family.Markets);
-
     private bool IsBackedBy(InstanceSpec market, InstanceSpec token) => market == token
-        || market.Slots.GetValueOrDefault("underlying", []).Any(name => IsBackedBy(FindInstance(name), token));
+        || _system.ListUsed(market, "underlying").Any(underlying => IsBackedBy(underlying, token));
 
     /// <summary>Returns a venue for a token that a lender does not sell itself, or else a placeholder.</summary>
-    private string FindVenue(InstanceSpec token) => _campaign.Instances
-        .FirstOrDefault(venue => venue.Kind.Family == Family.Venues && FindMarket(venue) == token)?.Name ?? "VENUE";
+    private string FindVenue(InstanceSpec token) => Campaign.Instances
+        .Where(venue => venue.Kind.Family == Family.Venues)
+        .FirstOrDefault(venue => _system.FindMarket(venue) == token)?.Name ?? "VENUE";
 
     /// <summary>Returns true if an attack of a case uses a bridge's tokens, and reaches the lender if one is given.
     /// </summary>
     private bool HasThief(int namedCase, InstanceSpec bridge, InstanceSpec? lender)
     {
-        var thieves = _campaign.Instances
+        var thieves = Campaign.Instances
             .Where(IsThief)
-            .Where(attack => ListUsed(attack).Contains(bridge))
-            .Where(attack => lender is null || ListUsed(attack).Contains(lender));
-        return thieves.Any(attack => Cases[namedCase].Includes(attack.Name)
-            && plan.InCase(namedCase).GetSchedule(settings).Of(attack.Name).Severity > 0);
+            .Where(attack => _system.ListUsed(attack).Contains(bridge))
+            .Where(attack => lender is null || _system.ListUsed(attack).Contains(lender));
+        return thieves.Any(attack => _system.Occurs(attack.Name, namedCase));
     }
 
     /// <summary>Returns a case whose causes of a loss occur in no case in which the loss is limited, or null.</summary>
@@ -119,7 +118,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
             return possible[0];
         }
 
-        var sources = FindSources(owner);
+        var sources = _system.FindSources(owner);
         var causes = ListCauses().Where(cause => cause.Name != owner.Name && sources.Contains(cause.Target)).ToList();
 
         // Causes can amplify each other, so those of one case must also occur together in a limited case.
@@ -143,7 +142,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
     {
         bool IsSame(MeasureSpec other) =>
             other.Case == loss.Case && other.Instance == loss.Instance && other.Port.Name == loss.Port.Name;
-        return Limited.Exists(IsSame) || LossCoverage.IsLimited(_campaign, loss);
+        return Limited.Exists(IsSame) || LossCoverage.IsLimited(Campaign, loss);
     }
 
     private bool IsLoss(MeasureSpec measure)
@@ -157,33 +156,21 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         return owner.Kind.IsAttack || showsTheft || (isDeclared && !port.IsRunningLoss);
     }
 
-    /// <summary>Returns an instance and all those that it uses, however indirectly.</summary>
-    private List<InstanceSpec> FindSources(InstanceSpec owner)
-    {
-        List<InstanceSpec> sources = [owner];
-        for (var next = 0; next < sources.Count; next++)
-        {
-            sources.AddRange(ListUsed(sources[next]).Except(sources).ToList());
-        }
-
-        return sources;
-    }
-
     private IEnumerable<Cause> ListCauses()
     {
-        foreach (var shock in _campaign.Shocks)
+        foreach (var shock in Campaign.Shocks)
         {
-            foreach (var target in shock.Targets.Select(FindInstance))
+            foreach (var target in shock.Targets.Select(_system.Resolve))
             {
                 var input = target.Kind.FindPort(shock.Kind.Shock!.StressInput);
                 yield return new Cause(shock.Name, target, TakesFunds: input is { StartsLoss: true });
             }
         }
 
-        foreach (var attack in _campaign.Instances.Where(instance => instance.Kind.IsAttack))
+        foreach (var attack in Campaign.Instances.Where(instance => instance.Kind.IsAttack))
         {
             // An attacker uses a chain or a market like any other participant, unless it has no other target.
-            var used = ListUsed(attack).ToList();
+            var used = _system.ListUsed(attack).ToList();
             var targets = used.FindAll(instance => instance.Kind.Family is not (Family.Markets or Family.Chains));
             foreach (var target in targets.Count > 0 ? targets : used)
             {
@@ -192,16 +179,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         }
     }
 
-    private IEnumerable<InstanceSpec> ListUsed(InstanceSpec user) =>
-        user.Slots.Values.SelectMany(names => names).Select(FindInstance);
-
-    private InstanceSpec FindInstance(string reference)
-    {
-        var name = plan.WiringVariants.ResolveInstance(reference, settings);
-        return _campaign.Instances.First(instance => instance.Name == name);
-    }
-
-    private InstanceSpec GetOwner(MeasureSpec measure) => _campaign.Instances[measure.Instance];
+    private InstanceSpec GetOwner(MeasureSpec measure) => Campaign.Instances[measure.Instance];
 
     /// <summary>A shock or an attack, with one of the instances on which it acts.</summary>
     private sealed record Cause(string Name, InstanceSpec Target, bool TakesFunds)

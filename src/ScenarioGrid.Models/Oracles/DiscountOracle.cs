@@ -51,6 +51,7 @@ namespace ScenarioGrid.Models.Oracles;
     + "underlying's price pass through the face value unless isPegged is set. The token's own discount passes only "
     + "through the feed.")]
 [DefiningMechanism("the discount to face value", "maxYield")]
+[IgnoresMarket]
 [MainParameters("discount", "maxYield", "isPegged", "updateInterval", "maxHourlyChange")]
 [MainMeasures("lag", "lagMax", "staleTime", "falseShare")]
 public sealed class DiscountOracle(DiscountOracle.Parameters p) : Component

@@ -48,6 +48,7 @@ namespace ScenarioGrid.Models.Oracles;
     "underlying",
     "Oracle of the underlying asset. Its price, age and reverts pass. Without it, the underlying is worth one "
     + "dollar.")]
+[IgnoresMarket]
 [MainParameters("maxRateGrowth", "snapshotAge", "exchangeRate", "rateGrowth", "snapshotRate", "maxHourlyChange")]
 [MainMeasures("lagMax", "falseShare", "isCapped")]
 public sealed class ExchangeRateOracle(ExchangeRateOracle.Parameters p) : Component

@@ -26,7 +26,7 @@ internal static class BlockedAttackText
         var subject = GetRole(data, finding) is { } role
             ? $"In the {role} configuration, {name}"
             : $"Attack {name}";
-        var advice = GetAdvice(data.Campaign, attack, finding);
+        var advice = GetAdvice(data, attack, finding);
         if (finding.Figures["attemptRate"] > 0)
         {
             return new Note($"{subject} could not succeed: {reason}.", advice);
@@ -53,7 +53,7 @@ internal static class BlockedAttackText
         FindingCode.AttackUnprofitable => DescribeUnprofitable(attack, finding),
         FindingCode.AttackOverBudget => DescribeOverBudget(data, attack, finding),
         FindingCode.AttackOutOfReach =>
-            $"the settings of {FollowSlots(data.Campaign, attack, WellKnownNames.Slots.Target)} "
+            $"the settings of {FollowSlots(data, finding, attack, WellKnownNames.Slots.Target)} "
             + "put its goal out of reach",
         FindingCode.AttackHiddenByArbitrage =>
             "arbitrage restores the price within the tick, so no block records the manipulated price",
@@ -62,13 +62,13 @@ internal static class BlockedAttackText
         _ => null,
     };
 
-    private static string GetAdvice(Campaign campaign, InstanceSpec attack, Finding finding) => finding.Code switch
+    private static string GetAdvice(ReportData data, InstanceSpec attack, Finding finding) => finding.Code switch
     {
         FindingCode.AttackOverBudget when attack.HasDefaultBudget =>
             $"Set {attack.Name}.budget to the capital that you assume an attacker has.",
         FindingCode.AttackOverBudget => $"Raise {attack.Name}.budget to test it.",
         FindingCode.AttackHiddenByArbitrage =>
-            $"Set {FollowSlots(campaign, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)}"
+            $"Set {FollowSlots(data, finding, attack, WellKnownNames.Slots.Target, WellKnownNames.Slots.Venue)}"
             + ".arbitrageTiming: next-tick to test it.",
         FindingCode.AttackExceedsHorizon => "Set a longer horizon to test it.",
         _ => "",
@@ -87,13 +87,13 @@ internal static class BlockedAttackText
     private static string DescribeCheapestRoute(ReportData data, InstanceSpec attack, Finding finding)
     {
         if (finding.Cell is not { } index || data.FindCell(index) is not { } cell
-            || attack.Slots.GetValueOrDefault(WellKnownNames.Slots.Target) is not [var target, ..])
+            || data.Exposures.GetSystem(index).ListUsed(attack, WellKnownNames.Slots.Target) is not [var target, ..])
         {
             return "";
         }
 
         static double GetFunds(AttackRoute route) => Math.Max(route.Capital ?? 0, route.Cost ?? 0);
-        var routes = data.Exposures.Get(cell.Index).Routes.Where(item => item.Instance == target)
+        var routes = data.Exposures.Get(cell.Index).Routes.Where(item => item.Instance == target.Name)
             .Select(item => item.Route);
         var priced = routes.Where(route => route.Takes != 0 && GetFunds(route) is > 0 and < double.PositiveInfinity);
         return priced.MinBy(GetFunds) is { } cheapest
@@ -131,13 +131,13 @@ internal static class BlockedAttackText
 
     /// <summary>Follows a chain of slot names and returns the name of the last instance. If an instance has no slot of
     /// the given name, its first slot is used.</summary>
-    private static string FollowSlots(Campaign campaign, InstanceSpec start, params string[] slots)
+    private static string FollowSlots(ReportData data, Finding finding, InstanceSpec start, params string[] slots)
     {
+        var system = data.Exposures.GetSystem(finding.Cell ?? data.Reported?.Index ?? 0);
         var instance = start;
         foreach (var slot in slots)
         {
-            var names = instance.Slots.GetValueOrDefault(slot) ?? instance.Slots.Values.First();
-            instance = campaign.Instances.First(candidate => candidate.Name == names[0]);
+            instance = system.ListUsed(instance, slot).Concat(system.ListUsed(instance)).First();
         }
 
         return instance.Name;

@@ -94,11 +94,14 @@ internal sealed class RiskTemplates(ReportData data, RunSummary summary)
 
     private LabelledFinding DescribePeg(Finding finding)
     {
-        var peg = data.Exposures.Pegs.First(p => p.Lender == finding.Parent && p.Failure.Factor == finding.Subject);
+        // A stored finding can be about a collateral that this version does not regard as pegged.
+        var factor = finding.Subject!;
+        var peg = data.Pegs.FirstOrDefault(p => p.Lender == finding.Parent && p.Failure.Factor == factor);
         var hasOthers = data.GetFindings(FindingCode.PegFailure).Any(other => other.Parent != finding.Parent);
         return new(
-            data.Change?.Concerns(peg.Failure.Factor) == false ? Background : StillAtRisk,
-            $"{Dollars(peg.Failure.LossIfWorthless)} if {finding.Subject} fails", PegText.Describe(peg, hasOthers));
+            data.Change?.Concerns(factor) == false ? Background : StillAtRisk,
+            $"{Dollars(finding.GetFigure("loss"))} if {factor} fails",
+            peg is null ? "" : PegText.Describe(peg, hasOthers));
     }
 
     private LabelledFinding DescribeUncovered(Finding finding)

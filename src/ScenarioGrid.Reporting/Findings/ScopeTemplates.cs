@@ -94,7 +94,7 @@ internal sealed class ScopeTemplates(ReportData data)
             NotTested,
             $"{Prose.Count((int)finding.Figures["tactics"], "tactic")} of {Prose.Quote(finding.Subject!)} "
             + "(simulation error)"),
-        FindingCode.HaltNotTested => new(NotTested, "A halt of the chain"),
+        FindingCode.HaltNotTested => new(NotTested, $"A halt of {finding.Subject ?? "the chain"}"),
         FindingCode.StressNotTested => new(NotTested, "Shocks larger than those above"),
         FindingCode.CasesNotCombined => DescribeUncombined(finding),
         FindingCode.DepegNotTested =>

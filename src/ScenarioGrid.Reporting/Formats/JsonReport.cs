@@ -33,7 +33,7 @@ internal sealed class JsonReport : ReportFormat
         ["assumptions"] = EvidenceJson.ConvertAssumptions(data),
         ["inputs"] = EvidenceJson.ConvertInputs(new CampaignInputs(data.Campaign)),
         ["feedback"] = ToArray(data.Outcome.Feedback.Select(ConvertFeedback)),
-        ["pegFailures"] = ToArray(data.Exposures.Pegs.Select(ConvertPeg)),
+        ["pegFailures"] = ToArray(data.Pegs.Select(ConvertPeg)),
     };
 
     private static IEnumerable<JsonObject> ConvertExposures(ReportData data)

@@ -45,6 +45,9 @@ public sealed class ReportData : ResultLookup
     /// <summary>The proposed change, or null unless both configurations have reliable results.</summary>
     internal ProposedChange? Change => field ??= Assessment.FindChange(Campaign, Frontier);
 
+    /// <summary>The pegged collateral of the proposal, or else of the reported or the first configuration.</summary>
+    internal IReadOnlyList<PeggedCollateral> Pegs => Exposures.GetPegs((Change?.Proposal ?? Reported)?.Index ?? 0);
+
     internal IReadOnlyList<Metric> Objectives => field ??= Metric.FromObjectives(Campaign);
 
     internal IReadOnlyList<Metric> Limits => field ??= Metric.FromLimits(Campaign);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketSnapshots;
 using ScenarioGrid.Kernel.Positions;
@@ -14,6 +15,8 @@ namespace ScenarioGrid.Reporting.Tables;
 internal sealed class DepthNotes(ReportData data, long cell)
 {
     private const int SignificantDigits = 2;
+
+    private readonly WiredSystem _system = data.Exposures.GetSystem(cell);
 
     /// <summary>Returns a note on the books, if the campaign has any.</summary>
     public IEnumerable<TextNote> Create()
@@ -35,7 +38,7 @@ internal sealed class DepthNotes(ReportData data, long cell)
         var book = lender.Kind.Data.OfType<PositionBook>().First();
         var isPledged = BookReserves.Get(book)[asset.Name].ListedSupply > 0 && asset.Threshold > 0;
         var slot = book.Pricing is null && isPledged ? Slots.Router : $"{FactorPricing.RoutersKey}.{asset.Factor}";
-        var markets = FindVenues(lender.Slots.GetValueOrDefault(slot) ?? []).Select(GetLiquidity).ToList();
+        var markets = FindVenues(lender, slot).Select(GetLiquidity).ToList();
         double? GetSale(double bonus) => markets.Select(market => market.GetSale(bonus)).Aggregate((a, b) => a + b);
 
         return markets.Sum(market => market.DepthAt2Percent) is > 0 and var depth
@@ -80,8 +83,7 @@ internal sealed class DepthNotes(ReportData data, long cell)
         foreach (var factor in book.Pricing?.Factors ?? collaterals.Select(asset => asset.Factor).Take(1))
         {
             var slot = book.Pricing is null ? Slots.Router : $"{FactorPricing.RoutersKey}.{factor}";
-            var depth = FindVenues(lender.Slots.GetValueOrDefault(slot) ?? [])
-                .Sum(venue => GetMean(venue, Ports.InitialDepthAt2Percent));
+            var depth = FindVenues(lender, slot).Sum(venue => GetMean(venue, Ports.InitialDepthAt2Percent));
             if (depth > 0 && book.GetExposedDebts(factor).Max(row => Math.Abs(row.Present)) is > 0 and var debt)
             {
                 yield return new(factor, debt, debt / depth);
@@ -89,10 +91,10 @@ internal sealed class DepthNotes(ReportData data, long cell)
         }
     }
 
-    /// <summary>Returns the venues among some instances, and those of the routers among them.</summary>
-    private IEnumerable<string> FindVenues(IEnumerable<string> names) => data.Campaign.Instances
-        .Where(instance => names.Contains(instance.Name))
-        .SelectMany(instance => instance.Slots.GetValueOrDefault("venues") ?? [instance.Name])
+    /// <summary>Returns the venues in a slot of a lender, and those of the routers in it.</summary>
+    /// <remarks>The depth of a venue includes that of any venue behind it.</remarks>
+    private IEnumerable<string> FindVenues(InstanceSpec lender, string slot) => _system.ListUsed(lender, slot)
+        .SelectMany(used => _system.ListUsed(used, Slots.Venues).DefaultIfEmpty(used), (_, venue) => venue.Name)
         .Where(name => data.Campaign.IndexOfMeasure($"{name}.{Ports.FlowToDepth}") >= 0);
 
     private double GetMean(string venue, string port) =>

@@ -1,5 +1,7 @@
 using ScenarioGrid.Analysis;
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Testing.Relations;
@@ -17,6 +19,9 @@ internal sealed class FigureRelations(Campaign campaign)
     private const double ScaleFactor = 0.5;
 
     private const int SplitParts = 4;
+
+    private static readonly FindingCode[] ScopeCodes =
+        [FindingCode.OracleIgnoresMarket, FindingCode.DepthAssumed, FindingCode.PegFailure, FindingCode.HaltNotTested];
 
     private CampaignResult? _reference;
 
@@ -81,6 +86,14 @@ internal sealed class FigureRelations(Campaign campaign)
             variants.Add(new Variant($"Sweeping {value.Key}", Restatements.Sweep(campaign, value)));
         }
 
+        foreach (var lender in campaign.Instances.Where(instance => instance.Kind.Family == Family.Lending))
+        {
+            if (Restatements.TrySweepOracle(campaign, lender) is { } swept)
+            {
+                variants.Add(new Variant($"Sweeping {lender.Name}.oracle", swept) { KeepsScope = true });
+            }
+        }
+
         return CompareAsync(variants, "The campaign states no quantity that is a decision.");
     }
 
@@ -97,6 +110,16 @@ internal sealed class FigureRelations(Campaign campaign)
         var connected = instance.Kind.Slots.Where(slot => instance.Slots.GetValueOrDefault(slot.Name, []).Count > 0);
         var ports = connected.SelectMany(slot => slot.Ports);
         return ports.Any(port => port.Kind == LaneKind.Push || port.IsExclusiveReader);
+    }
+
+    private static string? FindOtherScope(Variant variant, CampaignResult reference, CampaignResult result)
+    {
+        static string Describe(CampaignResult run) => string.Join(
+            "; ",
+            run.Assessment.Findings.Where(f => ScopeCodes.Contains(f.Code)).Select(f => $"{f.Code} {f.Subject}"));
+        return variant.KeepsScope && Describe(reference) != Describe(result)
+            ? $"{variant.Change} turns [{Describe(reference)}] into [{Describe(result)}].\n{variant.Campaign.Text}"
+            : null;
     }
 
     private Variant Split(string instance)
@@ -130,7 +153,7 @@ internal sealed class FigureRelations(Campaign campaign)
         foreach (var variant in variants)
         {
             var result = await SimulateAsync(variant.Campaign).ConfigureAwait(false);
-            violations.Add(FindDifference(variant, _reference, result));
+            violations.Add(FindDifference(variant, _reference, result) ?? FindOtherScope(variant, _reference, result));
         }
 
         return RelationResult.From(violations, reasonIfEmpty);
@@ -166,6 +189,9 @@ internal sealed class FigureRelations(Campaign campaign)
     {
         /// <summary>The largest relative difference from the figures of the original.</summary>
         public double Tolerance { get; init; } = RoundingTolerance;
+
+        /// <summary>True if the findings on what the run assumes and does not test must stay the same.</summary>
+        public bool KeepsScope { get; init; }
 
         /// <summary>The function that returns the figure that corresponds to a measure of the original.</summary>
         public Func<CampaignResult, MeasureSpec, double> GetFigure { get; init; } =

@@ -16,6 +16,7 @@ public enum Relation
     Split,
 
     /// <summary>A value gives the same figures under <c>instances</c>, under <c>current</c> and in a sweep.</summary>
+    /// <remarks>An oracle that a sweep selects also gives the same findings on what the run assumes.</remarks>
     MoveValue,
 
     /// <summary>Renaming the instances gives no pass.</summary>

@@ -172,6 +172,26 @@ internal static class Restatements
         return document.Load();
     }
 
+    /// <summary>Returns the campaign in which a lender names a fixed price, and a sweep selects its real oracle.
+    /// </summary>
+    /// <returns>Null if the lender has no single oracle with a market, or if the variant is invalid.</returns>
+    public static Campaign? TrySweepOracle(Campaign campaign, InstanceSpec lender)
+    {
+        const string Unused = "an-unused-oracle";
+        var document = new CampaignDocument(campaign);
+        if (lender.Slots.GetValueOrDefault("oracle") is not [var oracle]
+            || campaign.Instances.First(i => i.Name == oracle).Slots.GetValueOrDefault("market") is not [var market]
+            || !document.Instances.Children.TryGetValue(lender.Name, out var stated))
+        {
+            return null;
+        }
+
+        document.Instances.Add(Unused, new YamlMappingNode { { "kind", "fixed-price-oracle" }, { "market", market } });
+        ((YamlMappingNode)stated).Children["oracle"] = Unused;
+        document.GetSection("sweep").Add($"{lender.Name}.oracle", new YamlSequenceNode { oracle });
+        return document.TryLoad(new DiagnosticBag());
+    }
+
     /// <summary>Returns the campaign with an instance divided into equal parts.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="name">The name of the instance, which the first part keeps.</param>

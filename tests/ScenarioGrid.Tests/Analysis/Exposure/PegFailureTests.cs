@@ -27,7 +27,7 @@ public sealed class PegFailureTests : IDisposable
         // 8.7M - 0.9 * 9.57M = 87k, which is 1 % of the debt.
         Assert.Equal(0.1, failure.BreachingDiscount!.Value, 1e-9);
         Assert.Equal(Debt, failure.LossIfWorthless);
-        Assert.Equal(failure, Assert.Single(PeggedCollateral.Find(LoadStarter(["XUSD"]))).Failure);
+        Assert.Equal(failure, Assert.Single(FindPegs(LoadStarter(["XUSD"]))).Failure);
     }
 
     [Fact]
@@ -37,7 +37,7 @@ public sealed class PegFailureTests : IDisposable
         (string, double)[] expected = [("USDE", 2 * Debt), ("SUSDE", Debt)];
 
         var inBook = new BookExposure(CreateBook(factors)).PegFailures;
-        var inCampaign = PeggedCollateral.Find(LoadStarter(factors)).Select(peg => peg.Failure);
+        var inCampaign = FindPegs(LoadStarter(factors)).Select(peg => peg.Failure);
 
         Assert.Equal(expected, inBook.Select(peg => (peg.Factor, peg.LossIfWorthless)));
         Assert.Equal(expected, inCampaign.Select(peg => (peg.Factor, peg.LossIfWorthless)));
@@ -49,7 +49,7 @@ public sealed class PegFailureTests : IDisposable
         var asset = CreateBook("AUSD", "BUSD").Assets.First(asset => asset.Factor == "AUSD").Name;
         var campaign = LoadStarter(["AUSD", "BUSD"], $"limits=[lending.failureLoss.{asset} < 9M USD]");
 
-        var pegs = PeggedCollateral.Find(campaign);
+        var pegs = FindPegs(campaign);
 
         Assert.Equal("AUSD", Assert.Single(pegs, peg => peg.HasFailureLimit).Failure.Factor);
     }
@@ -63,7 +63,7 @@ public sealed class PegFailureTests : IDisposable
     [InlineData("limits=[lending.liquidated.mean < 1M USD]", 0.07, null)]
     public void The_discounts_follow_the_shock_and_the_limit(string setting, double tested, double? breaching)
     {
-        var peg = Assert.Single(PeggedCollateral.Find(LoadStarter(["XUSD"], setting)));
+        var peg = Assert.Single(FindPegs(LoadStarter(["XUSD"], setting)));
 
         Assert.Equal(tested, peg.TestedDiscount!.Value, 1e-3);
         Assert.Equal(breaching ?? -1, peg.Failure.BreachingDiscount ?? -1, 1e-9);
@@ -90,6 +90,9 @@ public sealed class PegFailureTests : IDisposable
         Assert.Single(summary.Find("depth-assumed"));
         Summaries.AssertFits(outcome);
     }
+
+    private static IReadOnlyList<PeggedCollateral> FindPegs(Campaign campaign) =>
+        ExposureCache.Of(campaign).GetPegs(0);
 
     /// <summary>Creates a book in which each factor backs one loan of dollars.</summary>
     private static PositionBook CreateBook(params string[] factors)

@@ -87,6 +87,58 @@ public sealed class LenderFormTests : IDisposable
     }
 
     [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("cdp", Passive)]
+    [InlineData("cdp", Passive, "20M")]
+    [InlineData("cdp", Passive, "200M", "1h")]
+    [InlineData("cdp", "sentinelGrace: 1h", "200M", "20m")]
+    [InlineData("cdp", "rules: morpho-blue")]
+    [InlineData("cdp", "rules: aave-3.0")]
+    [InlineData("cdp", "keeperPriority: weakest")]
+    [InlineData("cdp", "keeperCapital: 1M USD")]
+    [InlineData("cdp", "keeperLatency: 10m")]
+    [InlineData("cdp", "keeperStrategy: two-step")]
+    [InlineData("cdp", "toxicStop: stop")]
+    [InlineData("cdp", "toxicStop: dynamic-bonus")]
+    [InlineData("cdp", Prompt + "top-up")]
+    [InlineData("cdp", Prompt + "repay")]
+    [InlineData("cdp", Prompt + "sell")]
+    [InlineData("cdp", Prompt + "band")]
+    [InlineData("cdp", "depositRunSpeed: 1000 /yr, depositTurnover: 10 /yr")]
+    [InlineData("cdp", "initialInsuranceFund: 200k USD, safetyStake: 500k USD")]
+    [InlineData("cdp", "liquidationsPerBlock: 0.1")]
+    [InlineData("cdp", "borrowCap: 28M USD, fillBorrowCap: true")]
+    [InlineData("cdp", "largestBorrowerDraw: 100 %")]
+    [InlineData("compound", Passive)]
+    public void Both_forms_lose_the_same_in_a_crash_under_every_mechanism(
+        string kind, string settings, string liquidity = "200M", string? halt = null)
+    {
+        (double Debt, double Health)[] accounts =
+            [(8e6, 1.1), (5e6, 1.25), (3e6, 1.05), (2e6, 1.4), (1e6, 1.15), (1e6, 1.6), (5e5, 1.3), (5e5, 2.0)];
+        WriteBook(accounts);
+        File.WriteAllLines(
+            Path.Combine(_folder, "assets.csv"),
+            ["asset,price,ltv,threshold,bonus,follows,cash", "WETH,2000,0.8,0.83,0.05,ETH,", "USDC,1,0,0,0,USD,1e7"]);
+        var outage = halt is null ? "" : $"\n    - {{at: 10m, shock: chain-halt, chain: chain, for: {halt}}}";
+        (string, string)[] edits =
+        [
+            ("cdp-lending", $"{kind}-lending, chain: chain"), (Passive, settings), ("paths: 64", "paths: 16"),
+            ("80 %/yr}", "1 %/yr}\n    chain: {kind: proof-of-stake-chain, market: eth}"),
+            ("100M USD, refillTime: 5m", $"{liquidity} USD, refillTime: 30m"),
+            ("fall: 1h, recovery: 30d}", "fall: 30m}" + outage),
+        ];
+
+        var pair = CampaignRuns.RunMeans(Load("pair", edits));
+        var multi = CampaignRuns.RunMeans(Load("multi", edits));
+
+        // After a fall of 35 %, the weakest accounts are liquidated unless they defend their positions.
+        var closed = pair("lending.liquidated") + pair("lending.defended");
+        Assert.InRange(closed, 100e3, 50e6);
+        Assert.Equal(closed, multi("lending.liquidated") + multi("lending.defended"), 0.01 * closed);
+        Assert.Equal(pair("lending.badDebt"), multi("lending.badDebt"), 0.01 * pair("lending.badDebt") + 100);
+    }
+
+    [Theory]
     [InlineData(0)]
     [InlineData(2)]
     public void The_priority_affects_synthetic_borrowers_only_if_there_are_whales(int whales)
@@ -102,11 +154,16 @@ public sealed class LenderFormTests : IDisposable
     private void WriteBook(int seed)
     {
         var random = new Random(seed);
-        List<string> lines = ["account,asset,supplied,borrowed", "saver,USDC,200000000,0"];
-        for (var account = 0; account < 60; account++)
+        var accounts = Enumerable.Range(0, 60)
+            .Select(_ => (1000 * Math.Pow(3000, random.NextDouble()), 0.99 + 0.61 * random.NextDouble()));
+        WriteBook(accounts, "saver,USDC,200000000,0");
+    }
+
+    private void WriteBook(IEnumerable<(double Debt, double Health)> accounts, params string[] firstRows)
+    {
+        List<string> lines = ["account,asset,supplied,borrowed", .. firstRows];
+        foreach (var (account, (debt, health)) in accounts.Index())
         {
-            var debt = 1000 * Math.Pow(3000, random.NextDouble());
-            var health = 0.99 + 0.61 * random.NextDouble();
             lines.Add(Invariant($"a{account},WETH,{debt * health / (2000 * 0.83)},0"));
             lines.Add(Invariant($"a{account},USDC,0,{debt}"));
         }
