@@ -65,5 +65,6 @@ limits:
   - wrapped.bridge.reorgLoss.p90 < 500k USD
   - wrapped.bridge.delayMax.p90 < 1d
   - vaults.badDebt.p95 < 1.2M USD
-  # Offline validators lose stake under every design. The limit accepts that.
+  # Under every design, offline validators lose stake, and a rare fault slashes honest ones. The limits accept that.
   - validators.leaked.p95 < 500M USD
+  - validators.expectedFaults.mean < 500M USD

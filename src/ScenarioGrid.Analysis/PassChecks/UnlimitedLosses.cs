@@ -12,21 +12,23 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// <summary>A loss without a limit, in the case in which it is largest.</summary>
 /// <param name="Case">The case.</param>
 /// <param name="Finding">The finding that asks for a limit.</param>
-internal sealed record UnlimitedLoss(RequiredCase Case, Finding Finding);
+/// <param name="Measure">The index of the loss among all measures.</param>
+/// <param name="Ceiling">The figure that a limit on its VaR 95 must exceed.</param>
+internal sealed record UnlimitedLoss(RequiredCase Case, Finding Finding, int Measure, double Ceiling);
 
 /// <summary>The search for the thefts and the bad debt that the cases of one cell show, and no limit covers.</summary>
 /// <remarks>
 /// A case shows a loss if its VaR 95 is above rounding error. After the horizon, only a loss that a control without
 /// stress lacks counts, because random thefts occur in any wait that is long enough. A rule without random events
-/// has no such excuse.
+/// has no such excuse. <see cref="RareLosses"/> adds the losses on fewer paths.
 /// </remarks>
 internal sealed class UnlimitedLosses(CellInspector inspector)
 {
+    /// <summary>The loss in dollars that is treated as rounding error.</summary>
+    public const double Negligible = 1;
+
     private const string Tail = "p95";
     private const string Median = "p50";
-
-    /// <summary>The loss in dollars that is treated as rounding error.</summary>
-    private const double Negligible = 1;
 
     /// <summary>The largest share of paths that a limit may ignore and still cover a loss.</summary>
     private const double MaxIgnoredShare = 0.5;
@@ -82,11 +84,13 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
         sightings.RemoveAll(part =>
             shown.Exists(whole => LossCoverage.IsPartOf(_campaign.Measures[part.Measure], whole)));
         var largestFirst = sightings.OrderBy(sighting => sighting.IsAssumed).ThenByDescending(s => s.Value);
-        return [.. largestFirst.GroupBy(sighting => sighting.Measure).Select(Describe)];
+        var common = largestFirst.GroupBy(sighting => sighting.Measure).Select(Describe).ToList();
+        return new RareLosses(inspector, common).Find(cases);
     }
 
+    /// <summary>Returns the indices of the losses that no limit covers.</summary>
     /// <remarks>A limit on one part of a loss says nothing about the others, so they count as losses too.</remarks>
-    private static List<int> ListUnlimited(Campaign wired, IReadOnlySet<string> unusedInstances)
+    public static List<int> ListUnlimited(Campaign wired, IReadOnlySet<string> unusedInstances)
     {
         var wholes = wired.Measures.Where(NeedsLimit).ToLookup(measure => measure.Instance);
         bool IsPart(MeasureSpec part) => wholes[part.Instance].Any(whole => LossCoverage.IsPartOf(part, whole));
@@ -101,18 +105,34 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
         ];
     }
 
-    private static Estimate Read(Campaign campaign, CellResult result, int measure, string statistic) =>
+    /// <summary>Returns one of the statistics that every measure has.</summary>
+    public static Estimate Read(Campaign campaign, CellResult result, int measure, string statistic) =>
         result.At(measure, campaign.Statistics.ToList().IndexOf(statistic), campaign.Statistics.Count);
 
-    private static CaseRequest CreateRequest(RequiredCase required, int paths) =>
+    /// <summary>Returns the request for all measures on the first paths of a case.</summary>
+    public static CaseRequest CreateRequest(RequiredCase required, int paths) =>
         required.Request with { Paths = Math.Min(paths, required.Request.Paths), IncludesUnstoredMeasures = true };
 
-    private static CaseRequest Vary(RequiredCase required, IEnumerable<InputOverride> changes, int paths) =>
+    /// <summary>Returns that request with some inputs changed.</summary>
+    public static CaseRequest Vary(RequiredCase required, IEnumerable<InputOverride> changes, int paths) =>
         CreateRequest(required, paths) with { Overrides = [.. required.Request.Overrides, .. changes] };
+
+    /// <summary>Returns the result of the sweep if it has all the losses of a case.</summary>
+    public static CellResult? FindSwept(CellInspector inspector, RequiredCase required, List<int> losses) =>
+        required.Id == CaseId.Base && losses.Max() < inspector.Campaign.Measures.Count ? inspector.SweptResult : null;
+
+    /// <summary>Returns the measure of a loss at its peak, or null if a result has none.</summary>
+    public static int? FindPeak(Campaign campaign, int measure, CellResult result)
+    {
+        var loss = campaign.Measures[measure];
+        var name = $"{campaign.Instances[loss.Instance].Name}.{loss.Port.Peak?.Port}";
+        var peak = campaign.IndexInCase(name, loss.Case);
+        return peak >= 0 && peak < result.Estimates.Length / campaign.Statistics.Count ? peak : null;
+    }
 
     private IEnumerable<CaseRequest> ListFirstRequests(RequiredCase required, List<int> losses)
     {
-        if (FindSwept(required, losses) is null)
+        if (FindSwept(inspector, required, losses) is null)
         {
             yield return CreateRequest(required, inspector.GetTailPaths(required));
         }
@@ -134,13 +154,9 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
 
     private int GetLaterPaths(RequiredCase required) => Math.Min(LaterPaths, inspector.GetTailPaths(required));
 
-    /// <summary>Returns the result of the sweep if it has all the losses of a case.</summary>
-    private CellResult? FindSwept(RequiredCase required, List<int> losses) =>
-        required.Id == CaseId.Base && losses.Max() < inspector.Campaign.Measures.Count ? inspector.SweptResult : null;
-
     private List<Sighting>? FindByHorizon(RequiredCase required, List<int> losses)
     {
-        if (FindSwept(required, losses) is { } swept)
+        if (FindSwept(inspector, required, losses) is { } swept)
         {
             return ListShown(required, losses, swept);
         }
@@ -234,22 +250,13 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
         {
             // A limit must also hold at 95 % confidence, and at the peak of its loss.
             var loss = Read(_campaign, result, measure, statistic);
-            var worst = FindPeak(measure, result) is { } peak ? Read(_campaign, result, peak, statistic) : loss;
+            var worst = Read(_campaign, result, FindPeak(_campaign, measure, result) ?? measure, statistic);
             double[] ceilings = [loss.Value, loss.High, worst.Value, worst.High];
             return new Sighting(required, measure, loss.Value, ceilings.Where(double.IsFinite).DefaultIfEmpty().Max());
         }
 
         var shown = losses.FindAll(measure => Shows(result, measure, statistic));
         return shown.Count == 0 || inspector.IsRefusedByAttacker(required, result) ? [] : shown.ConvertAll(Measure);
-    }
-
-    /// <summary>Returns the measure of a loss at its peak, or null if a result has none.</summary>
-    private int? FindPeak(int measure, CellResult result)
-    {
-        var loss = _campaign.Measures[measure];
-        var name = $"{_campaign.Instances[loss.Instance].Name}.{loss.Port.Peak?.Port}";
-        var peak = _campaign.IndexInCase(name, loss.Case);
-        return peak >= 0 && peak < result.Estimates.Length / _campaign.Statistics.Count ? peak : null;
     }
 
     private UnlimitedLoss Describe(IEnumerable<Sighting> largestFirst)
@@ -272,7 +279,7 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
         };
         var horizon = largest.IsLater ? inspector.GetContinuation(largest.Case).Horizon : (double?)null;
         finding = finding.With(largest.IsAssumed ? "assumedValue" : "value", largest.Value).With("horizon", horizon);
-        return new UnlimitedLoss(largest.Case, finding.With("exposure", exposure));
+        return new UnlimitedLoss(largest.Case, finding.With("exposure", exposure), largest.Measure, ceiling);
     }
 
     /// <summary>The estimate of a loss in one case, and the figure that a limit on it must exceed.</summary>
