@@ -44,8 +44,9 @@ internal sealed class TickOrder
         ReadsClose(wire) || GetStepOrder(wire.From.Instance) == GetStepOrder(wire.To.Instance);
 
     /// <summary>Returns the phases of a tick in order.</summary>
-    public IReadOnlyList<TickPhase> GetPhases(SharedDepth depth)
+    public IReadOnlyList<TickPhase> GetPhases(IReadOnlyList<Wire> pushes)
     {
+        var depth = new SharedDepth(_instances, pushes);
         var isCloseRead = _inputs.Any(w => ReadsClose(w) && GetStage(w.From.Instance) != Stage.Venue);
         return
         [
@@ -55,8 +56,22 @@ internal sealed class TickOrder
             .. GetQuotes(PhaseAction.Quote, Stage.Protocol, Stage.Protocol),
             .. AddClaims([.. GetSteps(Stage.Protocol, Stage.Venue)], depth),
             .. isCloseRead ? GetQuotes(PhaseAction.QuoteClose, Stage.Balancer, Stage.Route) : [],
-            .. GetSteps(Stage.Defence, Stage.Rule),
+            .. GetSteps(Stage.Defence, Stage.Defence),
+            .. GetSettlement(pushes),
+            .. GetSteps(Stage.Rule, Stage.Rule),
         ];
+    }
+
+    /// <summary>Returns the phase in which instances see what insurers have just paid, if any is insured.</summary>
+    private TickPhase[] GetSettlement(IReadOnlyList<Wire> pushes)
+    {
+        bool IsPayment(Wire wire) => GetStage(wire.From.Instance) == Stage.Defence
+            && _instances[wire.To.Instance].Kind is { Stage: < Stage.Defence } kind
+            && kind.Ports[wire.To.Port].Property.DeclaringType == typeof(InsuranceCover)
+            && kind.Type.IsAssignableTo(typeof(ICoverRecipient));
+
+        var insured = pushes.Where(IsPayment).Select(wire => wire.To.Instance).Distinct().Order().ToList();
+        return insured.Count == 0 ? [] : [new TickPhase(PhaseAction.SettleCover, [.. insured])];
     }
 
     /// <summary>Precedes each step of claimants by claims that flow to the venues, and totals that flow back.</summary>

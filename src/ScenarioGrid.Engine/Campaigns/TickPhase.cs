@@ -22,6 +22,9 @@ public enum PhaseAction
 
     /// <summary>They publish the total claims on their depth.</summary>
     PublishClaims,
+
+    /// <summary>They update their measures with the payments that insurers have made in this tick.</summary>
+    SettleCover,
 }
 
 /// <summary>A part of a tick. Its instances do not read each other's new values, so they have no order.</summary>

@@ -69,7 +69,7 @@ public sealed class Wiring
         }
 
         var order = new TickOrder(instances, _inputs);
-        Phases = _errors.Count > 0 ? [] : order.GetPhases(new SharedDepth(instances, _pushes));
+        Phases = _errors.Count > 0 ? [] : order.GetPhases(_pushes);
         _inputs = [.. _inputs.Select(w => w with { Delayed = order.IsDelayed(w) })];
         _pushes = [.. _pushes.Select(w => w with { Delayed = order.IsDelayed(w) })];
         var inboxes = _pushes.GroupBy(w => w.To).OrderBy(g => g.Key.Instance).ThenBy(g => g.Key.Port);

@@ -48,9 +48,9 @@ internal sealed unsafe class Prefetcher
         long total = RecentBytes;
         for (var step = 1; step < steps.Length; step++)
         {
-            // Publishing claims touches only a few lanes.
+            var touchesFewLanes = steps[step].Action is PhaseAction.PublishClaims or PhaseAction.SettleCover;
             var instance = steps[step].Instance;
-            if (steps[step].Action != PhaseAction.PublishClaims && total - fetchedAt[instance] >= RecentBytes)
+            if (!touchesFewLanes && total - fetchedAt[instance] >= RecentBytes)
             {
                 _fetched[step - 1] = instance;
                 total += sizes[instance];

@@ -68,6 +68,9 @@ internal sealed class TickProgram
             case PhaseAction.Quote or PhaseAction.QuoteClose:
                 step.Quoter!.Quote(tick);
                 break;
+            case PhaseAction.SettleCover:
+                SettleCover((ICoverRecipient)step.Component, tick);
+                break;
             default:
                 ClaimExchange.Perform(step.Action, step.Component, tick);
                 break;
@@ -77,6 +80,14 @@ internal sealed class TickProgram
     /// <summary>Sums either the stress inputs or the other inboxes of a step.</summary>
     public void SumInboxes(in TickStep step, bool areStressInputs) =>
         _sums.Compute(step.FirstSum, step.EndOfSums, areStressInputs);
+
+    private static void SettleCover(ICoverRecipient recipient, in Tick tick)
+    {
+        for (var i = 0; i < tick.Vectors; i++)
+        {
+            recipient.SettleCover(tick, i);
+        }
+    }
 
     private IEnumerable<TickStep> ListSteps(ScenarioPlan plan, Wiring wiring, ILookup<int, InboxWires> inboxes)
     {
@@ -113,6 +124,11 @@ internal sealed class TickProgram
         if (SharedDepth.IsClaim(port))
         {
             return action is PhaseAction.PassClaims or PhaseAction.PublishClaims;
+        }
+
+        if (action == PhaseAction.SettleCover)
+        {
+            return port.Property.DeclaringType == typeof(InsuranceCover);
         }
 
         if (port.Kind == LaneKind.StressInput && kind.IsQuoting)

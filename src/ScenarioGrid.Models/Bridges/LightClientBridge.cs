@@ -51,7 +51,7 @@ namespace ScenarioGrid.Models.Bridges;
 [HasOneOwner]
 [LimiterSizesStated]
 [LocksAnotherAsset]
-public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component
+public sealed class LightClientBridge(LightClientBridge.Parameters p) : Component, ICoverRecipient
 {
     private const int ForgeryDraw = 0;
     private const int ArrivalDraw = 2;
@@ -122,6 +122,9 @@ public sealed class LightClientBridge(LightClientBridge.Parameters p) : Componen
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         Escrow.WithdrawalDemand.GetTickLimits();
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Escrow.SettleCover(tick, i);
 
     protected override void Start(in Tick tick, int i)
     {

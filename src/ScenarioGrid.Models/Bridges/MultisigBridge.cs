@@ -47,7 +47,7 @@ namespace ScenarioGrid.Models.Bridges;
 [HasOneOwner]
 [LimiterSizesStated]
 [LocksAnotherAsset]
-public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
+public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component, ICoverRecipient
 {
     /// <summary>Parameters that a campaign file can set.</summary>
     public sealed record Parameters : IAttackRoutes, IExactFigures
@@ -104,6 +104,9 @@ public sealed class MultisigBridge(MultisigBridge.Parameters p) : Component
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         Escrow.WithdrawalDemand.GetTickLimits();
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Escrow.SettleCover(tick, i);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -47,7 +47,7 @@ namespace ScenarioGrid.Models.Bridges;
 [HasOneOwner]
 [LimiterSizesStated]
 [LocksAnotherAsset]
-public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
+public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component, ICoverRecipient
 {
     private const int ClaimDraw = 0;
     private const int ArrivalDraw = 6;
@@ -114,6 +114,9 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component
     /// <inheritdoc/>
     public override IEnumerable<TickLimit> GetTickLimits(double blockSeconds) =>
         Escrow.WithdrawalDemand.GetTickLimits();
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Escrow.SettleCover(tick, i);
 
     protected override void Start(in Tick tick, int i)
     {

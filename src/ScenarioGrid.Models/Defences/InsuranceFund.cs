@@ -14,7 +14,7 @@ namespace ScenarioGrid.Models.Defences;
 /// theta             = (1 + loading) * (1 - exp(-min(limit, capital) / meanClaim)) - 1
 /// premium           = (1 + theta) * claimRate * meanClaim * dt * share of the protocols that have cover left
 /// due per protocol  = min(shortfall, limit - paid so far)
-/// paid              = due * min(1, V / total due), received in the next tick
+/// paid              = due * min(1, V / total due)
 /// next V            = V * (1 + tokenShare * token return) + premium - paid
 /// cost of cover     = premium + V * (tokenCost * tokenShare + capitalCost * (1 - tokenShare)) * dt
 /// ruin probability  = exp(-theta * V / ((1 + theta) * meanClaim)) / (1 + theta), or 1 if theta &lt;= 0

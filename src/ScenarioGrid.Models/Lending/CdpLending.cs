@@ -106,7 +106,7 @@ public enum ToxicRule
     "rules", "debt", "liquidationThreshold", "liquidationBonus", "borrowGap", "closeFactor", "borrowCap", "supplyCap",
     "initialInsuranceFund", "keeperCapital")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
-public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPairLender
+public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, ICoverRecipient, IPairLender
 {
     /// <summary>Liquidations of a position in one tick. Halving a debt this often leaves less than a dollar.</summary>
     internal const int MaxLiquidations = 40;
@@ -486,6 +486,9 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, IPa
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Loans.LoanPool.SettleCover(tick, Loans, i);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -68,7 +68,7 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "liquidationThreshold", "borrowFactor", "liquidationFactor", "storeFront", "targetReserves", "supplyCap",
     "initialInsuranceFund", "keeperCapital", "policy")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "falseLiquidations", "capitalEfficiency")]
-public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant, IPairLender
+public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant, ICoverRecipient, IPairLender
 {
     private readonly Parameters _p;
 
@@ -336,6 +336,9 @@ public sealed class CompoundLending : Component, IPositionHolder, IDepthClaimant
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Loans.LoanPool.SettleCover(tick, Loans, i);
 
     protected override void Start(in Tick tick, int i)
     {

@@ -87,7 +87,7 @@ namespace ScenarioGrid.Models.Lending;
     "gasCompensation", "policy", "keeperLatency")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "redistributed", "recoveryMode")]
 public sealed class LiquityLending(LiquityLending.Parameters p)
-    : Component, IPositionHolder, IDepthClaimant, IPairLender
+    : Component, IPositionHolder, IDepthClaimant, ICoverRecipient, IPairLender
 {
     private const int CoinDraw = Loans.FirstProtocolDraw;
     private const int RedeemDraw = Loans.FirstProtocolDraw + 1;
@@ -335,6 +335,9 @@ public sealed class LiquityLending(LiquityLending.Parameters p)
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Loans.LoanPool.SettleCover(tick, Loans, i);
 
     protected override void Start(in Tick tick, int i)
     {

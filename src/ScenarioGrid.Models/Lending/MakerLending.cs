@@ -58,7 +58,8 @@ namespace ScenarioGrid.Models.Lending;
     "debt", "liquidationRatio", "penalty", "auction", "hole", "topMultiple", "cut", "stepTime", "initialInsuranceFund",
     "keeperCapital")]
 [MainMeasures("badDebt", "peakBadDebt", "liquidated", "zeroBidShare", "capitalEfficiency")]
-public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositionHolder, IDepthClaimant, IPairLender
+public sealed class MakerLending(MakerLending.Parameters p)
+    : Component, IPositionHolder, IDepthClaimant, ICoverRecipient, IPairLender
 {
     /// <summary>Largest limit on open auctions, which no book reaches.</summary>
     private const double MaxHole = 1e12;
@@ -189,6 +190,9 @@ public sealed class MakerLending(MakerLending.Parameters p) : Component, IPositi
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => Loans.Liquidators.ConfirmSales(i);
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => Loans.LoanPool.SettleCover(tick, Loans, i);
 
     protected override void Start(in Tick tick, int i) => Loans.Start(tick, i);
 

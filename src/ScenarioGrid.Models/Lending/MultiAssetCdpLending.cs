@@ -28,7 +28,7 @@ namespace ScenarioGrid.Models.Lending;
 /// rata liquidation are derived for this model.
 /// </para>
 /// </remarks>
-internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
+internal sealed class MultiAssetCdpLending : Component, IDepthClaimant, ICoverRecipient
 {
     private readonly CdpLending.Parameters _p;
     private readonly CallPlanner _planner;
@@ -70,6 +70,9 @@ internal sealed class MultiAssetCdpLending : Component, IDepthClaimant
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => MultiAssetLoans.Claims.Confirm(i);
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => MultiAssetLoans.Losses.SettleCover(tick, i);
 
     protected override void Start(in Tick tick, int i) => MultiAssetLoans.Start(tick, i);
 

@@ -23,7 +23,7 @@ namespace ScenarioGrid.Models.Lending;
 /// </para>
 /// <para>Source: comet, Comet.sol (absorbInternal, buyCollateral, quoteCollateral).</para>
 /// </remarks>
-internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
+internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant, ICoverRecipient
 {
     private readonly CompoundLending.Parameters _p;
     private readonly int _debtAsset;
@@ -86,6 +86,9 @@ internal sealed class MultiAssetCompoundLending : Component, IDepthClaimant
 
     /// <inheritdoc/>
     public void ConfirmClaims(int i) => MultiAssetLoans.Claims.Confirm(i);
+
+    /// <inheritdoc/>
+    public void SettleCover(in Tick tick, int i) => MultiAssetLoans.Losses.SettleCover(tick, i);
 
     protected override void Start(in Tick tick, int i) => MultiAssetLoans.Start(tick, i);
 

@@ -64,6 +64,72 @@ public class InsuranceCoverTests
     }
 
     [Theory]
+    [InlineData("pair", "lender.haircut", 10e6, 0)]
+    [InlineData("pair", "lender.haircut", 500e3, 1.5e6)]
+    [InlineData("pair", "lender.haircut", 500e3, 1.5e6, "lender.rules=morpho-blue")]
+    [InlineData("reserves", "lender.haircut.USDC", 10e6, 0)]
+    [InlineData("reserves", "lender.haircut.USDC", 500e3, 1.5e6)]
+    [InlineData("reserves", "lender.haircut.USDC", 500e3, 1.5e6, "lender.rules=morpho-blue")]
+    public void Depositors_lose_only_what_the_fund_leaves_of_a_loan_that_is_open_at_the_end(
+        string name, string haircut, double capital, double lost, params string[] settings)
+    {
+        const double Deposits = 10e6;
+
+        var mean = CampaignRun.Means(Load($"open-loan/{name}", "lender", capital, settings));
+
+        Assert.Equal(lost, mean("lender.uninsuredLoss"), 100.0);
+        Assert.Equal(lost / Deposits, mean(haircut), 1e-4);
+        Assert.Equal(lost == 0, mean("lender.isCovered") == 1);
+    }
+
+    [Theory]
+    [InlineData("cdp-lending")]
+    [InlineData("compound-lending")]
+    [InlineData("liquity-lending")]
+    [InlineData("maker-lending")]
+    public void A_lenders_loss_is_the_payments_plus_the_rest(string kind)
+    {
+        var lender = $"scenario.instances.lender={{kind: {kind}, oracle: feed, router: pool, debt: 100M USD}}";
+
+        var alone = CampaignRun.Means(Load("open-loan/pair", "lender", 0, lender, "fall.size=-80 %"));
+        var covered = CampaignRun.Means(Load("open-loan/pair", "lender", 1e6, lender, "fall.size=-80 %"));
+
+        Assert.Equal(1e6, covered("cover.paid"), 0.01);
+        Assert.Equal(alone("lender.uninsuredLoss") - 1e6, covered("lender.uninsuredLoss"), 0.01);
+        Assert.Equal(covered("cover.unpaid"), covered("lender.uninsuredLoss"), 0.01);
+    }
+
+    [Fact]
+    public void Two_lenders_that_claim_in_the_last_tick_share_the_fund()
+    {
+        const string Other = "scenario.instances.other={kind: cdp-lending, oracle: feed, router: pool, "
+            + "positions: {file: positions.csv, assets: assets.csv}}";
+
+        var mean = CampaignRun.Means(Load("open-loan/pair", "lender, other", 3e6, Other));
+
+        Assert.Equal(500e3, mean("lender.uninsuredLoss"), 100.0);
+        Assert.Equal(500e3, mean("other.uninsuredLoss"), 100.0);
+    }
+
+    [Theory]
+    [InlineData("multisig-bridge")]
+    [InlineData("optimistic-bridge")]
+    public void An_escrow_locks_the_payment_for_a_theft_that_is_hidden_until_the_end(string kind)
+    {
+        string[] settings =
+        [
+            "scenario.instances.chain={kind: proof-of-stake-chain}",
+            $"scenario.instances.bridge={{kind: {kind}, chain: chain, tvl: 100M USD, detectionTime: 30d}}",
+            "scenario.stress=[{at: 10m, shock: bug-exploit, target: bridge}]",
+        ];
+
+        var mean = CampaignRun.Means(Load("open-loan/pair", "bridge", 1e9, settings));
+
+        Assert.InRange(mean("cover.paid"), 1e6, 110e6);
+        Assert.Equal(mean("bridge.minted"), mean("bridge.locked"), 1.0);
+    }
+
+    [Theory]
     [InlineData(100e3, false)]
     [InlineData(5e6, true)]
     public async Task A_recovery_does_not_hide_that_the_fund_was_too_small(double capital, bool passes)

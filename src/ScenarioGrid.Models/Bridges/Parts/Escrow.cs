@@ -551,6 +551,9 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
         RunningCost[i] = Hosting.Pay(i);
     }
 
+    /// <summary>Locks an insurer's payment of the last tick, which no later tick can receive.</summary>
+    internal void SettleCover(in Tick tick, int i) => Locked[i] += tick.IsLast ? InsuranceCover.CoverPaid[i] : 0;
+
     /// <summary>Returns the demand of the bridge's own users as a multiple of the normal outflow.</summary>
     private Vec GetDemandMultiple(in Tick tick, int i)
     {

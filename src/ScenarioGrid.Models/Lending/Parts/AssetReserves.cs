@@ -232,17 +232,16 @@ internal sealed class AssetReserves(
         pool.WithdrawalsBlocked[i] |= highest >= LoanPool.BlockedUtilisation;
     }
 
-    /// <summary>Publishes the shares of the deposits that are lost, unless they have been deducted already.</summary>
+    /// <summary>Publishes the shares of the deposits that are lost.</summary>
     public void PublishHaircuts(int i)
     {
         for (var index = 0; index < Material.Length && (pool.Waterfall.BadDebt[i] > 0).Any; index++)
         {
             var (asset, _, rules) = Material[index];
             var deposits = AssetDeposits[asset, i];
-            if (rules.BadDebt != BadDebtRule.Socialised)
-            {
-                Measures[index].Haircut[i] = Vec.Where(deposits > 0, AssetDeficit[asset, i] / deposits);
-            }
+            Measures[index].Haircut[i] = rules.BadDebt == BadDebtRule.Socialised
+                ? Measures[index].WrittenOffShare[i]
+                : Vec.Where(deposits > 0, AssetDeficit[asset, i] / deposits);
         }
     }
 }

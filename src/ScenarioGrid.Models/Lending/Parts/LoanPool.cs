@@ -94,6 +94,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Realised bad debt that the reserve and the insurance fund did not cover.</summary>
     public Lane<Usd> Uncovered { get; } = Lane.State<Usd>();
 
+    /// <summary>Share of the deposits that socialised losses have removed.</summary>
+    public Lane<Fraction> WrittenOffShare { get; } = Lane.State<Fraction>();
+
     /// <summary>Remaining slashable stake, at its initial price.</summary>
     public Lane<Usd> Stake { get; } = Lane.State<Usd>(p.SafetyStake * p.SafetyShare);
 
@@ -150,7 +153,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     /// <summary>Value of uninsuredLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
     public Lane<Usd> PeakUninsuredLoss { get; } = Lane.Output<Usd>();
 
-    /// <summary>Share of deposits lost after reserve and insurance.</summary>
+    /// <summary>Share of deposits lost after all funds have paid.</summary>
     [Peak(nameof(PeakHaircut))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -306,11 +309,9 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         InsuranceCover.Shortfall[i] = Vec.Max(Uncovered[i], 0) * debtUnitPrice;
         UninsuredLoss[i] = InsuranceCover.Shortfall[i];
         IsCovered[i] = Uncovered[i] <= 0;
-        if (rules.BadDebt != BadDebtRule.Socialised)
-        {
-            Haircut[i] = Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
-        }
-
+        Haircut[i] = rules.BadDebt == BadDebtRule.Socialised
+            ? WrittenOffShare[i]
+            : Vec.Where((Uncovered[i] > 0) & (Deposits[i] > 0), Uncovered[i] / Deposits[i]);
         if (HasBackstopTokens)
         {
             Backstop[i] = (Stake[i] + MintLeft[i]) * TokenPrice(priceRatio);
@@ -318,22 +319,48 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
     }
 
     /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>
-    /// <returns>The depositors' further loss in dollars.</returns>
+    /// <returns>The depositors' further loss in dollars, before external insurance.</returns>
     public Vec PublishPeaks(Vec debtUnitPrice, Vec priceRatio, int i)
     {
         var tokenPrice = HasBackstopTokens ? TokenPrice(priceRatio) : 0;
         var loss = Waterfall.PublishPeakDraw(Insurance[i] + Stake[i] * tokenPrice, i);
         PeakMinted[i] = Minted[i] + Waterfall.Pay(ref loss, MintLeft[i] * tokenPrice);
         InsuranceCover.ErasedShortfall[i] = loss;
-        Waterfall.Pay(ref loss, Vec.Max(InsuranceCover.CoverLeft[i] - InsuranceCover.Shortfall[i], 0));
-        PeakUninsuredLoss[i] = UninsuredLoss[i] + loss;
-        PeakHaircut[i] = AddToHaircut(Haircut[i], loss, Deposits[i] * debtUnitPrice);
+        PublishDepositorsPeak(loss, debtUnitPrice, i);
         return loss;
     }
+
+    /// <summary>Deducts the payment that an insurer has just made from the depositors' published losses.</summary>
+    /// <returns>The share of the shortfall that remains unpaid.</returns>
+    internal Vec SettleCover(in Tick tick, LoanMarket market, int i)
+    {
+        var shortfall = InsuranceCover.Shortfall[i];
+        UninsuredLoss[i] = Vec.Max(shortfall - InsuranceCover.CoverPaid[i], 0);
+        var unpaidShare = Vec.Select(shortfall > 0, UninsuredLoss[i] / shortfall, 1);
+        IsCovered[i] = UninsuredLoss[i] <= 0;
+        Haircut[i] *= unpaidShare;
+        market.Condition.HeldShare[i] = Vec.Clamp(1 - Haircut[i], 0, 1);
+        if (tick.IsLast)
+        {
+            PublishDepositorsPeak(GetUninsuredErasedLoss(i), market.DebtUnitPrice(i), i);
+        }
+
+        return unpaidShare;
+    }
+
+    /// <summary>Returns the depositors' loss that a recovery has erased, less the insurer's remaining cover.</summary>
+    internal Vec GetUninsuredErasedLoss(int i) =>
+        Vec.Max(InsuranceCover.ErasedShortfall[i] - InsuranceCover.CoverLeft[i], 0);
 
     /// <summary>Returns the share of deposits that is lost after a further loss.</summary>
     internal static Vec AddToHaircut(Vec haircut, Vec loss, Vec deposits) =>
         haircut + Vec.Where(deposits > 0, Vec.Min(loss / deposits, Vec.Max(1 - haircut, 0)));
+
+    private void PublishDepositorsPeak(Vec furtherLoss, Vec debtUnitPrice, int i)
+    {
+        PeakUninsuredLoss[i] = UninsuredLoss[i] + furtherLoss;
+        PeakHaircut[i] = AddToHaircut(Haircut[i], furtherLoss, Deposits[i] * debtUnitPrice);
+    }
 
     /// <summary>Allocates the bad debt from before the start.</summary>
     private void StartWithLoss(Vec loss, int i)
@@ -344,7 +371,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         Minted[i] = 0;
         Waterfall.InsuranceDraw[i] = 0;
         Uncovered[i] = 0;
-        Haircut[i] = 0;
+        WrittenOffShare[i] = 0;
 
         // The lost loans were funded by deposits, in addition to the cash and the open loans.
         Deposits[i] += loss;
@@ -361,7 +388,7 @@ public sealed class LoanPool(LoanPool.Parameters p, LoanRules rules, double init
         if (rules.BadDebt == BadDebtRule.Socialised)
         {
             var lostShare = Vec.Where(Deposits[i] > 0, loss / Deposits[i]);
-            Haircut[i] = Vec.Clamp(Haircut[i] + (1 - Haircut[i]) * lostShare, 0, 1);
+            WrittenOffShare[i] = Vec.Clamp(WrittenOffShare[i] + (1 - WrittenOffShare[i]) * lostShare, 0, 1);
             Deposits[i] = Vec.Max(Deposits[i] - loss, 0);
         }
     }

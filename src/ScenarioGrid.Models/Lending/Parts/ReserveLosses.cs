@@ -29,13 +29,15 @@ internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors
             if (reserves.FindMeasures(reserve.Asset) is { } measures)
             {
                 measures.ReserveLoss[i] = loss * share;
-                measures.Haircut[i] = 0;
+                measures.WrittenOffShare[i] = 0;
             }
 
             reserves.AssetDeposits[reserve.Asset, i] += loss * share;
             reserves.AssetCash[reserve.Asset, i] += Vec.Max(_pool.Cash[i] - _initialCash, 0) * share;
             AddDeficit(reserve, _pool.Uncovered[i] * share, i);
         }
+
+        reserves.PublishHaircuts(i);
     }
 
     /// <summary>Starts a tick, and passes payments of external insurance on to the reserves with a deficit.</summary>
@@ -112,6 +114,27 @@ internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors
             factors.Balances[factor].PeakBadDebt[i] = factors.Balances[factor].BadDebt[i] + erasedLoss;
         }
 
+        PublishReservePeaks(depositorsLoss, i);
+    }
+
+    /// <summary>Deducts the payment that an insurer has just made from the depositors' published losses.</summary>
+    public void SettleCover(in Tick tick, int i)
+    {
+        var unpaidShare = _pool.SettleCover(tick, market, i);
+        for (var index = 0; index < reserves.Measures.Count; index++)
+        {
+            reserves.Measures[index].Haircut[i] *= unpaidShare;
+        }
+
+        if (tick.IsLast)
+        {
+            PublishReservePeaks(_pool.GetUninsuredErasedLoss(i), i);
+        }
+    }
+
+    private void PublishReservePeaks(Vec depositorsLoss, int i)
+    {
+        var erasedLoss = _pool.Waterfall.GetErasedLoss(i);
         foreach (var reserve in reserves.Lent)
         {
             if (reserves.FindMeasures(reserve.Asset) is { } measures)
@@ -145,9 +168,9 @@ internal sealed class ReserveLosses(AssetReserves reserves, PriceFactors factors
         }
 
         ref var deposits = ref reserves.AssetDeposits[reserve.Asset, i];
-        if (reserves.FindMeasures(reserve.Asset) is { Haircut: var haircut })
+        if (reserves.FindMeasures(reserve.Asset) is { WrittenOffShare: var share })
         {
-            haircut[i] = Vec.Clamp(haircut[i] + (1 - haircut[i]) * Vec.Where(deposits > 0, amount / deposits), 0, 1);
+            share[i] = Vec.Clamp(share[i] + (1 - share[i]) * Vec.Where(deposits > 0, amount / deposits), 0, 1);
         }
 
         deposits = Vec.Max(deposits - amount, 0);

@@ -26,7 +26,10 @@ internal sealed class ReserveMeasures : Part
     /// <summary>Upper estimate of reserveLoss had bad debt stayed at its peak. It is set in the last tick.</summary>
     public Lane<Usd> PeakReserveLoss { get; } = Lane.Output<Usd>();
 
-    /// <summary>Share of the asset's deposits that is lost after the lender's funds have paid.</summary>
+    /// <summary>Share of the asset's deposits that socialised losses have removed.</summary>
+    public Lane<Fraction> WrittenOffShare { get; } = Lane.State<Fraction>();
+
+    /// <summary>Share of the asset's deposits that is lost after all funds have paid.</summary>
     [Peak(nameof(PeakHaircut))] [CreditLoss]
     [HasExposure] [Bounds(0)] public Lane<Fraction> Haircut { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
