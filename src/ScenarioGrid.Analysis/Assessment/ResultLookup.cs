@@ -41,12 +41,13 @@ public abstract class ResultLookup(Campaign campaign, IEnumerable<CellResult> re
         double? increase = null;
         foreach (var (position, index) in measure.GetMeasuredTerms(limit.Measure).Index())
         {
-            var (name, instance, port) = Campaign.Measures[index];
-            if (port.Peak is { } declared && declared.Port != port.Name
-                && GetValue(cell, $"{Campaign.Instances[instance].Name}.{declared.Port}", limit.Statistic) is { } peak)
+            var atPeak = Campaign.IndexOfPeak(index);
+            if (atPeak >= 0 && atPeak != index
+                && GetValue(cell, Campaign.Measures[atPeak].Name, limit.Statistic) is { } peak)
             {
                 var factor = measure.IsSum ? measure.Factors[position] : 1;
-                increase = (increase ?? 0) + factor * (peak - GetValue(cell, name, limit.Statistic));
+                var final = GetValue(cell, Campaign.Measures[index].Name, limit.Statistic);
+                increase = (increase ?? 0) + factor * (peak - final);
             }
         }
 

@@ -280,6 +280,11 @@ public sealed record Campaign
     public int IndexInCase(string name, int namedCase) =>
         FindInCases(name).FirstOrDefault(index => Measures[index].Case == namedCase, -1);
 
+    /// <summary>Returns the index of the measure that has a loss at its peak in the same named case, or -1.</summary>
+    public int IndexOfPeak(int measure) => Measures[measure] is { Port.Peak: { } peak } loss
+        ? IndexInCase($"{Instances[loss.Instance].Name}.{peak.Port}", loss.Case)
+        : -1;
+
     /// <summary>Returns the index of a measure in <see cref="Measures"/>, or -1.</summary>
     public int IndexOfMeasure(string name) => _measureIndices!.Value.GetValueOrDefault(name, -1);
 }
