@@ -77,7 +77,8 @@ internal sealed class DataBinder(DiagnosticBag problems, TableSet tables)
     }
 
     private static IEnumerable<string> ListNamedKeys(SpecMap instance, IEnumerable<string>? variedKeys) =>
-        InstanceDefinition.Flatten(instance).Keys.Union(variedKeys ?? []).Where(FillSwitches.IsTermOfBook);
+        InstanceDefinition.Flatten(instance).Keys.Union(variedKeys ?? [])
+            .Where(key => FillSwitches.IsTermOfBook(key) || key is "supplyCap" or "borrowCap");
 
     private IInputData? Decode(DataInputInfo input, SpecNode node)
     {

@@ -103,6 +103,11 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
     public PositionBook Apply(PositionBook book, double value)
     {
         ArgumentNullException.ThrowIfNull(book);
+        if (IsCap && value is Quantity.None && GetValue(book) < Quantity.None)
+        {
+            book = book with { NamedKeys = [.. book.NamedKeys, Key] };
+        }
+
         if (Mode is null)
         {
             return book with { Assets = [.. book.Assets.Select(a => a.Name == Asset ? Apply(a, value) : a)] };
@@ -121,6 +126,10 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
             Accounts = reachesAccounts ? [.. book.Accounts.Select(Update)] : book.Accounts,
         };
     }
+
+    /// <summary>Returns true if a book has this cap, or if a campaign or a proposal sets or removes it.</summary>
+    internal bool IsInUse(PositionBook book) => GetValue(book) < Quantity.None || book.NamedKeys.Contains(Key)
+        || (book.Pricing is null && book.NamedKeys.Contains(TermName));
 
     private static double? ToOptional(double value) => value is Quantity.None ? null : value;
 
@@ -176,6 +185,10 @@ public sealed record BookSetting(BookTerm Term, string? Asset, string? Mode = nu
     private BookAsset Apply(BookAsset asset, double value) => Term switch
     {
         BookTerm.SupplyCap => asset with { SupplyCap = ToOptional(value) },
+
+        // A borrow cap can be the only sign that an asset is lent, and removing it does not end the lending.
+        BookTerm.BorrowCap when value is Quantity.None && asset.BorrowCap is not null =>
+            asset with { BorrowCap = null, IsBorrowable = asset.IsBorrowable ?? true },
         BookTerm.BorrowCap => asset with { BorrowCap = ToOptional(value) },
         BookTerm.Ltv => asset with { LoanToValue = ToOptional(value) },
         BookTerm.LiquidationThreshold => asset with { Threshold = value },

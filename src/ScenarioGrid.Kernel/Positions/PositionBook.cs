@@ -19,6 +19,7 @@ public sealed record PositionBook(IReadOnlyList<BookAsset> Assets, IReadOnlyList
 
     /// <summary>The keys that a campaign sets or varies under assets and modes, such as "assets.WETH.ltv".</summary>
     /// <remarks>A large book has thousands of settings. Those that are rarely used become parameters only if named.
+    /// The list also has each cap that was removed, and the keys "supplyCap" and "borrowCap" of a lender with one pair.
     /// </remarks>
     public IReadOnlyList<string> NamedKeys { get; init; } = [];
 

@@ -10,12 +10,14 @@ namespace ScenarioGrid.Kernel.Reserves;
 /// room        = room under the caps of the other assets, and of the modes, in which the collateral can borrow
 /// failureLoss = max(debtBacked, min(capacity, debtBacked + room))
 /// </code>
-/// <para>Cash can rise later, so it stands in only for reserves without a cap, and only if the capacity has none.
-/// Without totals, it is the cash that the accounts show.</para>
+/// <para>
+/// Cash can rise later, so it takes the place of the room only for loans to which no cap applies. A cap that is removed
+/// still counts, as an infinite one. Cash would otherwise replace it, and looser terms could lower the figure.
+/// </para>
 /// </remarks>
 internal static class FailureExposure
 {
-    /// <summary>Returns the amount in dollars. It is infinite if no cap bounds what vaults can move in.</summary>
+    /// <summary>Returns the amount in dollars. It is infinite if neither a cap nor known cash bounds it.</summary>
     public static double Compute(BookReserves reserves, Reserve collateral, double debtBacked)
     {
         var modes = reserves.GetOpenModes(collateral.Index).ToList();
@@ -26,41 +28,37 @@ internal static class FailureExposure
 
         var maxDeposits = collateral.Supplied + collateral.SupplyRoom;
         var capacity = maxDeposits * collateral.Asset.Price * modes.Max(mode => mode.LoanToValue);
-        var withinCaps = Math.Min(capacity, debtBacked + SumRoom(reserves, collateral, modes, GetRoomUnderCaps));
-        return withinCaps < Quantity.None
-            ? Math.Max(debtBacked, withinCaps)
-            : debtBacked + SumRoom(reserves, collateral, modes, GetRoomUnderCapsOrCash);
+        return Math.Max(debtBacked, Math.Min(capacity, debtBacked + SumRoom(reserves, collateral, modes)));
+    }
+
+    /// <summary>Returns the dollars that all modes can lend together.</summary>
+    /// <remarks>It is an upper bound if several modes with debt caps lend the same asset.</remarks>
+    private static double SumRoom(BookReserves reserves, Reserve collateral, List<BookMode> modes)
+    {
+        bool HasCap(Reserve reserve, BookTerm cap) => new BookSetting(cap, reserve.Asset.Name).IsInUse(reserves.Book);
+        bool HasDebtCap(BookMode mode) =>
+            reserves.Modes.Any(listed => listed.Name == mode.Name)
+            && new BookSetting(BookTerm.DebtCap, Asset: null, mode.Name).IsInUse(reserves.Book);
+
+        double GetRoomUnderCapsOrCash(Reserve debt) =>
+            HasCap(collateral, BookTerm.SupplyCap) || HasCap(debt, BookTerm.SupplyCap)
+                || HasCap(debt, BookTerm.BorrowCap)
+                ? GetRoomUnderCaps(debt)
+                : debt.ReachableCash;
+
+        double Sum(IEnumerable<int> debts, Func<Reserve, double> getTokens) => debts
+            .Where(debt => debt != collateral.Index && reserves.IsLent(debt))
+            .Select(debt => reserves.All[debt]).Sum(debt => getTokens(debt) * debt.Asset.Price);
+
+        var byIsCapped = modes.ToLookup(HasDebtCap);
+        var freeDebts = byIsCapped[false].SelectMany(mode => mode.Borrowable).ToHashSet();
+        var cappedDebts = byIsCapped[true].SelectMany(mode => mode.Borrowable).Except(freeDebts);
+        var inCappedModes = byIsCapped[true].Sum(mode =>
+            Math.Min(BookReserves.GetDebtRoom(mode), Sum(mode.Borrowable.Except(freeDebts), GetRoomUnderCaps)));
+        return Sum(freeDebts, GetRoomUnderCapsOrCash) + Math.Min(inCappedModes, Sum(cappedDebts, GetRoomUnderCaps));
     }
 
     /// <summary>Returns the tokens that can be lent before the loans reach the borrow cap or the supply cap.</summary>
     private static double GetRoomUnderCaps(Reserve debt) =>
         Math.Clamp(debt.Supplied + debt.SupplyRoom - debt.Borrowed, 0, debt.BorrowRoom);
-
-    /// <remarks>A reserve with a cap keeps its room, so that another without one cannot lower the figure.</remarks>
-    private static double GetRoomUnderCapsOrCash(Reserve debt)
-    {
-        if (GetRoomUnderCaps(debt) is < Quantity.None and var room)
-        {
-            return room;
-        }
-
-        var cash = debt.Cash < Quantity.None ? debt.Cash : debt.Supplied - debt.Borrowed;
-        return cash + (debt.Asset.Reallocatable ?? 0);
-    }
-
-    /// <summary>Returns the dollars that all modes can lend together.</summary>
-    /// <remarks>It is an upper bound if several modes with debt caps lend the same asset.</remarks>
-    private static double SumRoom(
-        BookReserves reserves, Reserve collateral, List<BookMode> modes, Func<Reserve, double> getTokens)
-    {
-        double Sum(IEnumerable<int> debts) => debts.Where(debt => debt != collateral.Index && reserves.IsLent(debt))
-            .Select(debt => reserves.All[debt]).Sum(debt => getTokens(debt) * debt.Asset.Price);
-
-        var byIsCapped = modes.ToLookup(mode => mode.DebtCap is not null);
-        var uncappedDebts = byIsCapped[false].SelectMany(mode => mode.Borrowable).ToHashSet();
-        var inCappedModes = byIsCapped[true]
-            .Sum(mode => Math.Min(BookReserves.GetDebtRoom(mode), Sum(mode.Borrowable.Except(uncappedDebts))));
-        var inAllAssets = Sum(modes.SelectMany(mode => mode.Borrowable).Distinct());
-        return Math.Min(Sum(uncappedDebts) + inCappedModes, inAllAssets);
-    }
 }

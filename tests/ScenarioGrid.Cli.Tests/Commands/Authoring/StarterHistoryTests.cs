@@ -1,3 +1,4 @@
+using System.Globalization;
 using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
@@ -68,7 +69,8 @@ public sealed class StarterHistoryTests : IDisposable
         var quotes = Path.Combine(Data, "depth-2023-11-20.csv");
         string[] depths = ["--depth", $"ETH={quotes}:WETH/USDC", "--depth", $"{factor}={quotes}:{token}/USDC"];
         var amounts = accepted.Split(' ').SelectMany(asset => new[] { "--accept", $"{asset}=1B" });
-        await InitAsync(template, book, [.. depths, "--oracle", $"{factor}=market", .. amounts]);
+        var capped = await AddSupplyCapsAsync(book, accepted.Split(' '), dollars: 1e9);
+        await InitAsync(template, capped, [.. depths, "--oracle", $"{factor}=market", .. amounts]);
 
         (await RunAsync(WithoutSweep)).Expect(ExitCode.Ok);
     }
@@ -99,6 +101,22 @@ public sealed class StarterHistoryTests : IDisposable
             _folder["campaign.yaml"], $"{scenario}current:\n  {Key}: 300000\npresets:\n  proposal: {{{Key}: {cap}}}\n");
 
         (await RunAsync()).Expect(exitCode);
+    }
+
+    /// <summary>Returns the folder of a copy of a book in which some assets have a supply cap.</summary>
+    /// <remarks>The exports state neither cash nor caps, so nothing would bound the loss if an asset fails.</remarks>
+    private async Task<string> AddSupplyCapsAsync(string book, string[] capped, double dollars)
+    {
+        string AddCap(string row) => row.Split(',') is [var asset, var price, ..] && capped.Contains(asset)
+            ? FormattableString.Invariant($"{row},{dollars / double.Parse(price, CultureInfo.InvariantCulture):F0}")
+            : row + ",";
+
+        var copy = Directory.CreateDirectory(_folder["capped"]).FullName;
+        var rows = await File.ReadAllLinesAsync(Path.Combine(Data, book, "assets.csv"));
+        await File.WriteAllLinesAsync(
+            Path.Combine(copy, "assets.csv"), rows.Skip(1).Select(AddCap).Prepend(rows[0] + ",supplyCap"));
+        File.Copy(Path.Combine(Data, book, "positions.csv"), Path.Combine(copy, "positions.csv"));
+        return copy;
     }
 
     private async Task InitAsync(string template, string book, params string[] options)
