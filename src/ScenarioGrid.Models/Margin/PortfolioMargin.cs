@@ -69,7 +69,7 @@ namespace ScenarioGrid.Models.Margin;
 [Slot(
     "surface",
     "Implied volatilities at which options are valued. A paused surface keeps its last volatilities for margins "
-    + "and auctions. The final valuation uses the present ones.")]
+    + "and the opening prices of auctions. Bids, hedges and the measures use the present ones.")]
 [Slot(
     "chain",
     "Chain on which the contracts run, and whose halts they share. Auctions and hedges stop during a halt. Its gas "
@@ -631,7 +631,7 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         var marketPrice = OptionAccounts.MarketPrice(i);
         Book.ValueAll(i, marketPrice);
         ComputeMargins(i, marketPrice, onlyTaken: true);
-        Book.ValueAll(i, OptionAccounts.OraclePrice[i]);
+        Book.ValueAll(i, OptionAccounts.OraclePrice[i], Volatilities.Published);
     }
 
     private Mask IsOpen(int i) => PriceCheck.IsAccepted(i) & ChainIsUp[i] & !Halted.IsOn(i) & Sales.IsUp[i];

@@ -52,8 +52,8 @@ namespace ScenarioGrid.Models.Options;
 [Protocol("Ribbon", Scope = "Generic model of a vault that sells options at auction.")]
 [Slot(
     "surface",
-    "Implied volatilities at which options are valued. A paused surface keeps its last volatilities for auctions, "
-    + "buybacks and the margin. The final valuation uses the present ones.")]
+    "Implied volatilities at which options are valued. A paused surface keeps its last volatilities for the margin. "
+    + "Auctions, buybacks and the measures use the present ones.")]
 [Slot(
     "chain",
     "Chain on which the contracts run, and whose halts they share. Auctions and buybacks stop during a halt, but "
@@ -341,7 +341,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
             }
         }
 
-        Book.Value(i, OnlyExpiry, OraclePrice[i]);
+        Book.Value(i, OnlyExpiry, OraclePrice[i], Volatilities.Published);
         var isMarginBreached = PriceCheck.IsAccepted(i) & IsBelowMargin(i, OraclePrice[i]);
         Book.Value(i, OnlyExpiry, marketPrice);
         Publish(tick, i);
@@ -359,7 +359,7 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
     private void StepDesk(in Tick tick, int i, Mask isOpen)
     {
         Cash[i] += Desk.Settle(i, OraclePrice[i]);
-        var atOracle = Desk.Evaluate(i, OraclePrice[i]);
+        var atOracle = Desk.Evaluate(i, OraclePrice[i], Volatilities.Published);
         var isMarginBreached = PriceCheck.IsAccepted(i) & IsDeskBelowMargin(i, atOracle, OraclePrice[i]);
         var desk = Desk.Evaluate(i, MarketPrice(i));
         PublishDesk(tick, i, desk);

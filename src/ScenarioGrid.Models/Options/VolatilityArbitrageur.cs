@@ -201,7 +201,7 @@ public sealed class VolatilityArbitrageur(VolatilityArbitrageur.Parameters p) : 
         var gas = GasCost.Compute(i, p.TradeGas);
         for (var e = 0; e < Expiries; e++)
         {
-            var slice = Smile.At(i, _expiries[e].Years);
+            var slice = Smile.At(i, _expiries[e].Years, Volatilities.Published);
             var variance = Variance(i, _expiries[e]);
             for (var k = 0; k < Strikes; k++)
             {

@@ -10,8 +10,7 @@ namespace ScenarioGrid.Models.Oracles;
 /// </summary>
 /// <remarks>
 /// <para>
-/// The market's values are those at the last publication. The stress is the multiplier that shocks apply to the
-/// market's volatility.
+/// The stress is the multiplier that shocks apply to the market's volatility.
 /// </para>
 /// <code>
 /// currentVariance = (1 + premium) * current variance of the market
@@ -32,9 +31,9 @@ namespace ScenarioGrid.Models.Oracles;
 /// </para>
 /// <para>
 /// Market makers expect the added variance to decay with time constant shockTime, so it raises short expiries most. The
-/// SSVI form gives the volatility for each expiry and strike. Between publications the surface is constant regardless
-/// of the market, which is what arbitrageurs of stale quotes exploit. A pause or a halt stops the publications. If it
-/// lasts to the end, the last tick has the present volatilities, so that a scenario cannot end with a hidden loss.
+/// SSVI form gives the volatility for each expiry and strike. Contracts read the latest publication, which is
+/// what arbitrageurs of stale quotes exploit. A pause or a halt stops the publications. Traders and measures always
+/// use the present volatilities, so a stale surface hides no loss.
 /// </para>
 /// <para>
 /// The defaults of fallResponse, fallMemory and shockTime were chosen on Deribit quotes during 22 falls of BTC and ETH
@@ -61,8 +60,8 @@ namespace ScenarioGrid.Models.Oracles;
 [Component("volatility-surface", Family.Oracles)]
 [Slot(
     "market",
-    "Market of the options' underlying asset. Its variance, volatility shocks and falls raise the surface at the "
-    + "next publication. A rally adds nothing.")]
+    "Market of the options' underlying asset. Its variance, volatility shocks and falls raise the surface, which "
+    + "contracts see at the next publication. A rally adds nothing.")]
 [Slot(
     "chain",
     "Chain on which updates are published. They stop while it is halted. They pay its gas price, but congestion "
@@ -81,6 +80,9 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
     /// <summary>Lowest annualised variance. Option prices need a positive one.</summary>
     private const double MinVariance = 1e-6;
+
+    /// <summary>Highest variance and highest speed, per year.</summary>
+    private const double MaxValue = 1e6;
 
     private double _publications;
     private double _gapRetention;
@@ -196,6 +198,18 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Annualised variance that a fall or a shock adds. It is negative if a shock calms the market.</summary>
     [Bounds(-1e6, 1e6)] public Lane<PerYear> VarianceAdded { get; } = Lane.Output<PerYear>();
 
+    /// <summary>Value that currentVariance would have if it were published now.</summary>
+    [Bounds(1e-6, 1e6)] public Lane<PerYear> PresentVariance { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Value that longRunVariance would have if it were published now.</summary>
+    [Bounds(1e-6, 1e6)] public Lane<PerYear> PresentLongRunVariance { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Value that varianceReversionSpeed would have if it were published now.</summary>
+    [Bounds(1e-3, 1e7)] public Lane<PerYear> PresentReversionSpeed { get; } = Lane.Output<PerYear>();
+
+    /// <summary>Value that varianceAdded would have if it were published now.</summary>
+    [Bounds(-1e6, 1e6)] public Lane<PerYear> PresentVarianceAdded { get; } = Lane.Output<PerYear>();
+
     /// <summary>Rate at which market makers expect the shock to decay.</summary>
     [Bounds(1e-3, 1e6)] public Lane<PerYear> ShockFading { get; } = Lane.Output<PerYear>();
 
@@ -208,7 +222,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     /// <summary>Exponent with which the curvature decays as the total variance grows.</summary>
     [Bounds(0.01, 0.5)] public Lane<Number> Decay { get; } = Lane.Output<Number>(p.Decay.Value);
 
-    /// <summary>Implied volatility at the money, 30 days from expiry.</summary>
+    /// <summary>Present implied volatility at the money, 30 days from expiry, even if it is not published.</summary>
     [DisplayName("implied volatility")]
     [Bounds(0)] public Lane<Volatility> MonthVolatility { get; } = Lane.Output<Volatility>(0, Aggregation.Max);
 
@@ -225,6 +239,8 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
     {
         LogPrice[i] = ComputeLogPrice(i);
         Gap[i] = 0;
+        ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
+        UpdatePresent(i);
         Publish(i, updates: true);
     }
 
@@ -243,6 +259,7 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
         var logPrice = ComputeLogPrice(i);
         Gap[i] = _gapRetention * Gap[i] + _moveWeight * (logPrice - LogPrice[i]);
         LogPrice[i] = logPrice;
+        UpdatePresent(i);
 
         var isOpen = !Halted.IsOn(i) & ChainIsUp[i];
         Condition.IsOperating[i] = isOpen;
@@ -252,20 +269,13 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
             GasPaid[i] = Vec.Where(isOpen, _publications * GasCost.Compute(i, p.PublicationGas));
             Publish(i, isOpen);
         }
-
-        if (tick.IsLast && !isOpen.All)
-        {
-            Publish(i, !isOpen);
-        }
     }
 
     private Vec ComputeLogPrice(int i) => LaneMath.Log(Vec.Max(MarketPrice[i], MinPrice));
 
-    private void Publish(int i, Mask updates)
+    /// <summary>Computes the surface that market makers would quote now.</summary>
+    private void UpdatePresent(int i)
     {
-        void Update(Lane lane, Vec value, double min) =>
-            lane[i] = Vec.Select(updates, Vec.Clamp(value, min, 1e6), lane[i]);
-
         var current = MarketCurrentVariance[i];
         var longRun = MarketLongRunVariance[i];
         var reversionSpeed = MarketMeanReversion[i];
@@ -278,18 +288,29 @@ public sealed class VolatilitySurface(VolatilitySurface.Parameters p) : Componen
 
         Vec premiumFactor = 1 + p.Premium;
         var stress = MarketStress[i];
-        Update(CurrentVariance, premiumFactor * current, MinVariance);
-        Update(LongRunVariance, premiumFactor * longRun, MinVariance);
-        Update(VarianceReversionSpeed, reversionSpeed, 1e-3);
+        PresentVariance[i] = Vec.Clamp(premiumFactor * current, MinVariance, MaxValue);
+        PresentLongRunVariance[i] = Vec.Clamp(premiumFactor * longRun, MinVariance, MaxValue);
+        PresentReversionSpeed[i] = Vec.Clamp(reversionSpeed, 1e-3, MaxValue);
         var fall = Vec.Clamp(Gap[i], 0, MaxFall);
         var stressVariance = premiumFactor * current * (stress * stress - 1);
-        var lowerVariance = Vec.Min(CurrentVariance[i], LongRunVariance[i]);
+        var lowerVariance = Vec.Min(PresentVariance[i], PresentLongRunVariance[i]);
         var varianceRemoved = Vec.Min(lowerVariance * Vec.Max(1 - stress * stress, 0), lowerVariance - MinVariance);
-        Update(VarianceAdded, Vec.Max(stressVariance, p.FallResponse * fall * fall) - varianceRemoved, -1e6);
-        ShockFading[i] = Tick.SecondsPerYear / p.ShockTime;
-        var totalVariance = Ssvi.AtTheMoney(
-            CurrentVariance[i], LongRunVariance[i], VarianceReversionSpeed[i], VarianceAdded[i], ShockFading[i],
-            MonthInYears);
-        MonthVolatility[i] = Vec.Sqrt(totalVariance / MonthInYears);
+        var added = Vec.Max(stressVariance, p.FallResponse * fall * fall) - varianceRemoved;
+        PresentVarianceAdded[i] = Vec.Clamp(added, -MaxValue, MaxValue);
+        if (MonthVolatility.IsRead)
+        {
+            var totalVariance = Ssvi.AtTheMoney(
+                PresentVariance[i], PresentLongRunVariance[i], PresentReversionSpeed[i], PresentVarianceAdded[i],
+                ShockFading[i], MonthInYears);
+            MonthVolatility[i] = Vec.Sqrt(totalVariance / MonthInYears);
+        }
+    }
+
+    private void Publish(int i, Mask updates)
+    {
+        CurrentVariance[i] = Vec.Select(updates, PresentVariance[i], CurrentVariance[i]);
+        LongRunVariance[i] = Vec.Select(updates, PresentLongRunVariance[i], LongRunVariance[i]);
+        VarianceReversionSpeed[i] = Vec.Select(updates, PresentReversionSpeed[i], VarianceReversionSpeed[i]);
+        VarianceAdded[i] = Vec.Select(updates, PresentVarianceAdded[i], VarianceAdded[i]);
     }
 }

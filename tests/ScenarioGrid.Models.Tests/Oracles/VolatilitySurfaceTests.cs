@@ -19,13 +19,13 @@ public class VolatilitySurfaceTests
         Assert.Equal(0.8, surface.MonthVolatility.Span[0], 1e-12);
 
         harness.Set(surface.MarketCurrentVariance, 2.56).Step(9);
-        Assert.Equal(0.8, surface.MonthVolatility.Span[0], 1e-12);
+        Assert.Equal((0.64, 2.56), (surface.CurrentVariance.Span[0], surface.PresentVariance.Span[0]));
+        Assert.InRange(surface.MonthVolatility.Span[0], 1.4, 1.6);
         harness.Step();
         Assert.Equal(2.56, surface.CurrentVariance.Span[0]);
-        Assert.InRange(surface.MonthVolatility.Span[0], 1.4, 1.6);
 
         harness.Set(surface.MarketCurrentVariance, 0.64).Set(surface.Halted, 1).Step(10);
-        Assert.Equal(2.56, surface.CurrentVariance.Span[0]);
+        Assert.Equal((2.56, 0.64), (surface.CurrentVariance.Span[0], surface.PresentVariance.Span[0]));
     }
 
     /// <summary>

@@ -50,8 +50,9 @@ public sealed record OptionAccountParameters : PartParameters
 /// neither a discount nor a hedge.
 /// </para>
 /// <para>
-/// The exchange settles, computes margin and allocates losses at P. Traders hedge and bid at the market price, which
-/// the measures and the socialised loss of the last tick also use.
+/// The exchange settles, computes margin and allocates losses at P and the published volatilities. Traders hedge and
+/// bid at the market price and the present volatilities, which the measures and the socialised loss of the last tick
+/// also use.
 /// </para>
 /// </remarks>
 public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders traders, int accountsPerKind) : Part
@@ -178,10 +179,10 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         {
             if (book.Ends(e))
             {
-                book.Settle(i, e, OraclePrice[i]);
+                book.Settle(i, e, OraclePrice[i], Volatilities.Published);
                 TransferOptionValue(i, book, e, sign: 1);
                 book.List(i, e, OraclePrice[i]);
-                book.Value(i, e, OraclePrice[i]);
+                book.Value(i, e, OraclePrice[i], Volatilities.Published);
                 TransferOptionValue(i, book, e, sign: -1);
             }
         }
@@ -377,7 +378,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
             OptionDelta[k, i] = OptionTraders.Sum(traders.Options[k], book.Delta, i);
         }
 
-        book.ValueAll(i, OraclePrice[i]);
+        book.ValueAll(i, OraclePrice[i], Volatilities.Published);
         for (var k = 0; k < traders.Options.Length; k++)
         {
             OptionValue[k, i] = OptionTraders.Sum(traders.Options[k], book.Mark, i);

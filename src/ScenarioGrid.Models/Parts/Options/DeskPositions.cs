@@ -102,7 +102,7 @@ public sealed class DeskPositions(DeskHoldings? holdings, Smile smile) : Part
     }
 
     /// <summary>Values the positions that have not expired at a spot price, as if none had been closed.</summary>
-    public DeskValue Evaluate(int i, Vec price)
+    public DeskValue Evaluate(int i, Vec price, Volatilities volatilities = Volatilities.Present)
     {
         var (value, grossOptionValue, delta, gamma, vega, theta) = EvaluateCoinsAndFutures(price);
         var slice = default(SmileSlice);
@@ -117,7 +117,7 @@ public sealed class DeskPositions(DeskHoldings? holdings, Smile smile) : Part
 
             // The options are sorted by expiry, and those of one expiry share a smile.
             var years = GetYearsLeft(option);
-            slice = years == sliceYears ? slice : smile.At(i, years);
+            slice = years == sliceYears ? slice : smile.At(i, years, volatilities);
             sliceYears = years;
 
             var forward = price * _optionBases[c];

@@ -177,23 +177,24 @@ public sealed class OptionBook(OptionBookParameters p, ListedChain? chain = null
     }
 
     /// <summary>Values the contracts of an expiry on the smile.</summary>
-    public void Value(int i, int expiry, Vec price) => Value(i, expiry, price, _yearsToExpiry[expiry]);
+    public void Value(int i, int expiry, Vec price, Volatilities volatilities = Volatilities.Present) =>
+        Value(i, expiry, price, _yearsToExpiry[expiry], volatilities);
 
     /// <summary>Values every expiry at a price of the underlying.</summary>
-    public void ValueAll(int i, Vec price)
+    public void ValueAll(int i, Vec price, Volatilities volatilities = Volatilities.Present)
     {
         for (var expiry = 0; expiry < Expiries; expiry++)
         {
-            Value(i, expiry, price);
+            Value(i, expiry, price, volatilities);
         }
     }
 
     /// <summary>Marks an ending expiry at its payoff, or at its buy-back price if it is rolled early.</summary>
-    public void Settle(int i, int expiry, Vec price)
+    public void Settle(int i, int expiry, Vec price, Volatilities volatilities = Volatilities.Present)
     {
         if (p.RollTime > 0)
         {
-            Value(i, expiry, price, p.RollTime / Tick.SecondsPerYear);
+            Value(i, expiry, price, p.RollTime / Tick.SecondsPerYear, volatilities);
             return;
         }
 
@@ -210,7 +211,7 @@ public sealed class OptionBook(OptionBookParameters p, ListedChain? chain = null
         chain?.Contracts.Count ?? p.Contracts;
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private void Value(int i, int expiry, Vec price, double years)
+    private void Value(int i, int expiry, Vec price, double years, Volatilities volatilities)
     {
         var first = First(expiry);
         var end = First(expiry + 1);
@@ -232,7 +233,7 @@ public sealed class OptionBook(OptionBookParameters p, ListedChain? chain = null
             LogMoneyness[c, i] = LaneMath.Log(forward / Strike[c, i]);
         }
 
-        var slice = Smile.At(i, years);
+        var slice = Smile.At(i, years, volatilities);
         for (var c = first; c < end; c++)
         {
             StdDev[c, i] = Vec.Sqrt(slice.Variance(-LogMoneyness[c, i]));

@@ -22,6 +22,21 @@ public sealed class Smile(string slot = "surface") : Part
     /// <summary>Annual variance added by a shock. It is negative if the shock calms the market.</summary>
     public Lane<PerYear> ShockVariance { get; } = Lane.Input<PerYear>(slot + ".varianceAdded");
 
+    /// <summary>Short-term annual variance before its publication, or 0 if the surface has no such port.</summary>
+    public Lane<PerYear> PresentVariance { get; } = Lane.Input<PerYear>(slot + ".presentVariance?", fallback: 0);
+
+    /// <summary>Long-run annual variance before its publication.</summary>
+    public Lane<PerYear> PresentLongRunVariance { get; } =
+        Lane.Input<PerYear>(slot + ".presentLongRunVariance?", fallback: 0);
+
+    /// <summary>Speed of reversion before its publication.</summary>
+    public Lane<PerYear> PresentReversionSpeed { get; } =
+        Lane.Input<PerYear>(slot + ".presentReversionSpeed?", fallback: 1);
+
+    /// <summary>Annual variance added by a shock, before its publication.</summary>
+    public Lane<PerYear> PresentShockVariance { get; } =
+        Lane.Input<PerYear>(slot + ".presentVarianceAdded?", fallback: 0);
+
     /// <summary>Speed at which market makers expect the shock to fade.</summary>
     public Lane<PerYear> Fading { get; } = Lane.Input<PerYear>(slot + ".shockFading");
 
@@ -35,10 +50,14 @@ public sealed class Smile(string slot = "surface") : Part
     public Lane<Number> Decay { get; } = Lane.Input<Number>(slot + ".decay");
 
     /// <summary>Returns the smile for a positive time to expiry in years.</summary>
-    public SmileSlice At(int i, double years)
+    public SmileSlice At(int i, double years, Volatilities volatilities = Volatilities.Present)
     {
+        var isPresent = volatilities == Volatilities.Present ? PresentVariance[i] > 0 : false;
         var variance = Ssvi.AtTheMoney(
-            CurrentVariance[i], LongRunVariance[i], ReversionSpeed[i], ShockVariance[i], Fading[i], years);
+            Vec.Select(isPresent, PresentVariance[i], CurrentVariance[i]),
+            Vec.Select(isPresent, PresentLongRunVariance[i], LongRunVariance[i]),
+            Vec.Select(isPresent, PresentReversionSpeed[i], ReversionSpeed[i]),
+            Vec.Select(isPresent, PresentShockVariance[i], ShockVariance[i]), Fading[i], years);
         return new SmileSlice(variance, Ssvi.Phi(variance, Curvature[i], Decay[i]), Skew[i]);
     }
 }
