@@ -299,7 +299,7 @@ public sealed class PrincipalTokenVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
+            venue.LiquidityPool.SpotValue[i] = Base * Spot + Quote;
             var held = venue.HeldBase[i] * market + venue.HeldQuote[i];
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(1 - (Base * market + Quote) / held, 0, 1);
 

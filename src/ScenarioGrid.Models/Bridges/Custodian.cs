@@ -1,3 +1,4 @@
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Routing;
 
 namespace ScenarioGrid.Models.Bridges;
@@ -104,6 +105,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
     /// <summary>Price of the asset in which the misappropriated funds are invested.</summary>
     public Lane<UsdPerToken> MarketPrice { get; } = Lane.Input<UsdPerToken>("market.price");
 
+    /// <summary>The error of that price, if it comes from an oracle.</summary>
+    public MarketCorrection MarketCorrection { get; } = new();
+
     /// <summary>Market price in the previous tick.</summary>
     public Lane<UsdPerToken> PreviousPrice { get; } = Lane.State<UsdPerToken>(1);
 
@@ -151,7 +155,7 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     protected override void Start(in Tick tick, int i)
     {
-        PreviousPrice[i] = MarketPrice[i];
+        PreviousPrice[i] = MarketCorrection.Apply(MarketPrice, i);
         Misappropriated[i] = p.Liabilities * p.MisappropriatedShare;
         SafeFunds[i] = p.Liabilities * (1 - p.MisappropriatedShare);
     }
@@ -164,8 +168,9 @@ public sealed class Custodian(Custodian.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Misappropriated[i] *= MarketPrice[i] / Vec.Max(PreviousPrice[i], 1e-300);
-        PreviousPrice[i] = MarketPrice[i];
+        var price = MarketCorrection.Apply(MarketPrice, i);
+        Misappropriated[i] *= price / Vec.Max(PreviousPrice[i], 1e-300);
+        PreviousPrice[i] = price;
         var shortfall = Vec.Max(p.Liabilities - SafeFunds[i] - Misappropriated[i], 0);
         var isHidden = (shortfall > 0) & !IsDetected[i];
         var moved = Vec.Where(isHidden, Vec.Min(SafeFunds[i], shortfall * (p.LossChasingRate * tick.Years)));

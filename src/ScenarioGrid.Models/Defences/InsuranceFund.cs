@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Formulas.Probability;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Defences;
 
@@ -113,6 +114,9 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     /// <summary>Price of the token that the fund holds.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
+    /// <summary>The error of that price, if it comes from an oracle.</summary>
+    public MarketCorrection MarketCorrection { get; } = new();
+
     /// <summary>Payment to each protocol for its users.</summary>
     public LaneList<Usd> Payments { get; } = Lane.Pushes<Usd>("covered.coverPaid");
 
@@ -222,13 +226,14 @@ public sealed class InsuranceFund(InsuranceFund.Parameters p) : Component
     {
         Funds[i] = p.Capital;
         AvailableCover[i] = Math.Min(p.Capital, p.Limit);
-        PreviousPrice[i] = Price[i];
+        PreviousPrice[i] = MarketCorrection.Apply(Price, i);
     }
 
     protected override void Step(in Tick tick, int i)
     {
-        Revalued[i] = Funds[i] * p.TokenShare * (Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1);
-        PreviousPrice[i] = Price[i];
+        var price = MarketCorrection.Apply(Price, i);
+        Revalued[i] = Funds[i] * p.TokenShare * (price / Vec.Max(PreviousPrice[i], 1e-300) - 1);
+        PreviousPrice[i] = price;
         Premium[i] = _annualPremium * tick.Years * GetCoveredShare(i);
         var available = Vec.Max(Funds[i] + Revalued[i] + Premium[i], 0);
 

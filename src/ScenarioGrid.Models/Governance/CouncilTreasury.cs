@@ -1,5 +1,6 @@
 using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Prices;
 
 namespace ScenarioGrid.Models.Governance;
 
@@ -108,6 +109,9 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     /// <summary>Price of the asset, or 1 for a treasury held in dollars. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", fallback: 1);
 
+    /// <summary>The error of that price, if it comes from an oracle.</summary>
+    public MarketCorrection MarketCorrection { get; } = new();
+
     /// <summary>Switch with which a shock or a guardian halts the council.</summary>
     public Lane<Fraction> Halted { get; } = Lane.StressInput<Fraction>(0);
 
@@ -156,7 +160,7 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
     {
         Funds[i] = p.Value;
         Theft.UpgradeOwner.Secured[i] = p.Value;
-        PreviousPrice[i] = Price[i];
+        PreviousPrice[i] = MarketCorrection.Apply(Price, i);
         SignerAvailability.Start(tick, i, draw: 0, clockDraw: 2);
         KeyHolders.Start(tick, i, draw: 1);
         Publish(tick, i);
@@ -166,9 +170,10 @@ public sealed class CouncilTreasury(CouncilTreasury.Parameters p) : Component
 
     protected override void Step(in Tick tick, int i)
     {
-        Revalued[i] = Funds[i] * (Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1);
+        var price = MarketCorrection.Apply(Price, i);
+        Revalued[i] = Funds[i] * (price / Vec.Max(PreviousPrice[i], 1e-300) - 1);
         Funds[i] += Revalued[i];
-        PreviousPrice[i] = Price[i];
+        PreviousPrice[i] = price;
         OutflowLimit.Refill(i);
         KeyHolders.Step(tick, i);
         SignerAvailability.Step(tick, i);

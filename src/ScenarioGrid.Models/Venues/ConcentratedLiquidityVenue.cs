@@ -489,7 +489,7 @@ public sealed class ConcentratedLiquidityVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            venue.LiquidityPool.Tvl[i] = Base * Spot + Quote;
+            venue.LiquidityPool.SpotValue[i] = Base * Spot + Quote;
             venue.Exhausted[i] = !IsInside;
             venue.InRange[i] = InRange();
             var baseValue = venue._baseAtAnchor * market / venue.InitialPrice[i];

@@ -139,11 +139,12 @@ public sealed class ConstantProductVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            venue.LiquidityPool.Tvl[i] = 2 * Quote;
+            venue.LiquidityPool.SpotValue[i] = 2 * Quote;
             venue.Depth[i] = Quote * ConstantProduct.SellDepth(1);
             if (venue.LiquidityPool.ImpermanentLoss.IsRead)
             {
-                var loss = ConstantProduct.ImpermanentLoss(Quote / Base / venue.InitialSpot[i]);
+                var initial = venue.InitialSpot[i];
+                var loss = ConstantProduct.ImpermanentLoss(Quote / Base / initial, market / initial);
                 venue.LiquidityPool.ImpermanentLoss[i] = Vec.Max(loss, 0);
             }
         }

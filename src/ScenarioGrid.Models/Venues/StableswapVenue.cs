@@ -368,10 +368,10 @@ public sealed class StableswapVenue : Venue
             var baseAtPar = Base * _par;
             var x = baseAtPar / _invariant;
             var y = Quote / _invariant;
-            var price = _curve.Price(x, y, 1);
+            venue.LiquidityPool.SpotValue[i] = (_curve.Price(x, y, 1) * x + y) * _invariant;
+            var price = market / _par;
             var value = price * x + y;
             var buyAndHoldValue = price * venue.InitialBaseShare[i] + venue.InitialQuoteShare[i];
-            venue.LiquidityPool.Tvl[i] = value * _invariant;
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Clamp(1 - value / buyAndHoldValue, 0, 1);
             venue.Imbalance[i] = baseAtPar / (baseAtPar + Quote);
         }

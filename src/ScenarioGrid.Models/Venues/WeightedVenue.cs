@@ -175,9 +175,10 @@ public sealed class WeightedVenue : Venue
 
         public readonly void Publish(int i, Vec market)
         {
-            venue.LiquidityPool.Tvl[i] = Quote / (1 - venue._weight);
+            venue.LiquidityPool.SpotValue[i] = Quote / (1 - venue._weight);
             venue.PoolReport.Depth100[i] = Quote * venue._depthShare;
-            var loss = WeightedPool.ImpermanentLoss(Spot / venue.InitialSpot[i], venue._weight);
+            var initial = venue.InitialSpot[i];
+            var loss = WeightedPool.ImpermanentLoss(Spot / initial, market / initial, venue._weight);
             venue.LiquidityPool.ImpermanentLoss[i] = Vec.Max(loss, 0);
         }
 

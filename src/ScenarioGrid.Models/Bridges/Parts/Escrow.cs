@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Models.Parts.Custody;
+using ScenarioGrid.Models.Parts.Prices;
 using ScenarioGrid.Models.Parts.Routing;
 using ScenarioGrid.Models.Parts.Services;
 using ScenarioGrid.Models.Parts.Time;
@@ -232,6 +233,9 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
     /// <summary>Price of the locked asset. Only its changes matter.</summary>
     public Lane<UsdPerToken> Price { get; } = Lane.Input<UsdPerToken>("market.price", 1);
 
+    /// <summary>The error of that price, if it comes from an oracle.</summary>
+    public MarketCorrection MarketCorrection { get; } = new();
+
     /// <summary>Time to finality of the source rollup, if the source is a rollup.</summary>
     public Lane<Second> RollupFinality { get; } = Lane.Input<Second>("rollup.finalityDelay", 0);
 
@@ -362,7 +366,7 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
         KnownBacking[i] = Backing[i];
         Condition.HeldShare[i] = Backing[i];
         InsuranceCover.Shortfall[i] = Minted[i] - Locked[i];
-        PreviousPrice[i] = Price[i];
+        PreviousPrice[i] = MarketCorrection.Apply(Price, i);
         InheritBacklog(i);
     }
 
@@ -623,12 +627,13 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
 
     private void Revalue(int i)
     {
-        var priceReturn = Price[i] / Vec.Max(PreviousPrice[i], 1e-300) - 1;
+        var price = MarketCorrection.Apply(Price, i);
+        var priceReturn = price / Vec.Max(PreviousPrice[i], 1e-300) - 1;
         var change = Locked[i] * priceReturn;
         Locked[i] += change;
         Minted[i] += Minted[i] * priceReturn;
         Entered[i] += change;
-        PreviousPrice[i] = Price[i];
+        PreviousPrice[i] = price;
     }
 
     /// <summary>Starts with the bucket and the queue that the earlier days of a record have left.</summary>

@@ -87,10 +87,11 @@ internal static class ConstantProduct
     }
 
     /// <summary>
-    /// Returns the impermanent loss relative to holding the initial tokens, as a share, after the price is
-    /// multiplied by <paramref name="ratio"/>.
+    /// Returns the impermanent loss relative to holding the initial tokens, as a share, after the pool's price is
+    /// multiplied by <paramref name="ratio"/> and the market price by <paramref name="marketRatio"/>.
     /// </summary>
-    public static Vec ImpermanentLoss(Vec ratio) => 1 - 2 * Vec.Sqrt(ratio) / (1 + ratio);
+    public static Vec ImpermanentLoss(Vec ratio, Vec marketRatio) =>
+        1 - (ratio + marketRatio) / (Vec.Sqrt(ratio) * (1 + marketRatio));
 }
 
 /// <summary>An arbitrage trade. At most one of its two directions is non-zero.</summary>

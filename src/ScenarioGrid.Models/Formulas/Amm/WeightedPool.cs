@@ -59,11 +59,15 @@ internal static class WeightedPool
     }
 
     /// <summary>
-    /// Returns the impermanent loss relative to holding the initial tokens, as a share, after the price is
-    /// multiplied by <paramref name="ratio"/>.
+    /// Returns the impermanent loss relative to holding the initial tokens, as a share, after the pool's price is
+    /// multiplied by <paramref name="ratio"/> and the market price by <paramref name="marketRatio"/>.
     /// </summary>
-    public static Vec ImpermanentLoss(Vec ratio, double weightBase) =>
-        1 - LaneMath.Exp(weightBase * LaneMath.Log(ratio)) / (weightBase * ratio + (1 - weightBase));
+    public static Vec ImpermanentLoss(Vec ratio, Vec marketRatio, double weightBase)
+    {
+        var valueAtSpot = LaneMath.Exp(weightBase * LaneMath.Log(ratio));
+        var value = valueAtSpot * (weightBase * marketRatio / ratio + (1 - weightBase));
+        return 1 - value / (weightBase * marketRatio + (1 - weightBase));
+    }
 
     /// <summary>Returns the loss versus rebalancing per year, as a share of the pool's value.</summary>
     public static Vec LossRate(Vec volatility, double weightBase) =>

@@ -177,7 +177,9 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     [BorneBy("liquidity providers", "lpReturn", "impermanentLoss")]
     public Lane<Usd> LossVersusRebalancing { get; } = Lane.Output<Usd>(0, Aggregation.Total);
 
-    /// <summary>Share of the value of holding the initial reserves that providers lose, excluding fees.</summary>
+    /// <summary>
+    /// Share of the value of holding the initial reserves that providers lose, at the market price and excluding fees.
+    /// </summary>
     [Peak]
     [Bounds(0, 1)] public Lane<Fraction> ImpermanentLoss { get; } = Lane.Output<Fraction>(0, Aggregation.Final);
 
@@ -187,7 +189,10 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
     /// <summary>Largest absolute log deviation |ln spot/market| at the end of a tick.</summary>
     [Bounds(0)] public Lane<Number> MispricingMax { get; } = Lane.Output<Number>(0, Aggregation.Max);
 
-    /// <summary>Total value locked: the value of both reserves at the spot price.</summary>
+    /// <summary>Value of both reserves at the pool's own price, on which the yield of its fees is quoted.</summary>
+    public Lane<Usd> SpotValue { get; } = Lane.State<Usd>();
+
+    /// <summary>Total value locked: the value of both reserves at the market price.</summary>
     [DisplayName("value locked")]
     [Bounds(0)] public Lane<Usd> Tvl { get; } = Lane.Output<Usd>(0, Aggregation.Final);
 
@@ -320,7 +325,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         }
 
         ports.MeasureOrderFlow(tick, i);
-        LiquidityProviders.RecordFees(i, _flows.Fees, Tvl[i]);
+        LiquidityProviders.RecordFees(i, _flows.Fees, SpotValue[i]);
         CircuitBreaker.Observe(tick, i, ports.Spot[i], ports.MarketPrice[i], isOpen);
     }
 
@@ -664,6 +669,7 @@ public sealed class LiquidityPool(PoolParameters p, VenuePorts ports, PoolReport
         Store(i, ref curve);
         ports.Publish(i, _flows);
         curve.Publish(i, market);
+        Tvl[i] = curve.Base * market + curve.Quote;
 
         // A pool that is arbitraged after its orders closes where it opened, so the costly ladder is still valid.
         if (p.ArbitrageLag != 0)

@@ -59,11 +59,11 @@ public class ConstantProductTests
     [Fact]
     public void Impermanent_loss_is_never_a_gain_and_zero_at_the_entry_price()
     {
-        Assert.Equal(0, ConstantProduct.ImpermanentLoss(1.0)[0]);
-        Assert.Equal(0.001134430314141, ConstantProduct.ImpermanentLoss(1.1)[0], 1e-15);
-        Assert.Equal(0.02020410288673, ConstantProduct.ImpermanentLoss(1.5)[0], 1e-14);
-        Assert.Equal(0.2, ConstantProduct.ImpermanentLoss(4.0)[0], 1e-15);
-        Gen.Double[1e-3, 1e3].Sample(r => Assert.True(ConstantProduct.ImpermanentLoss(r)[0] is >= 0 and < 1));
+        Assert.Equal(0, ConstantProduct.ImpermanentLoss(1.0, 1.0)[0]);
+        Assert.Equal(0.001134430314141, ConstantProduct.ImpermanentLoss(1.1, 1.1)[0], 1e-15);
+        Assert.Equal(0.02020410288673, ConstantProduct.ImpermanentLoss(1.5, 1.5)[0], 1e-14);
+        Assert.Equal(0.2, ConstantProduct.ImpermanentLoss(4.0, 4.0)[0], 1e-15);
+        Gen.Double[1e-3, 1e3].Sample(r => Assert.True(ConstantProduct.ImpermanentLoss(r, r)[0] is >= 0 and < 1));
     }
 
     /// <summary>

@@ -104,12 +104,12 @@ public class WeightedPoolTests
     public void Impermanent_loss_matches_the_constant_product_at_equal_weights_and_is_lower_at_80_20() =>
         Gen.Double[1e-3, 1e3].Sample(ratio =>
         {
-            var even = ConstantProduct.ImpermanentLoss(ratio)[0];
-            Assert.Equal(even, WeightedPool.ImpermanentLoss(ratio, 0.5)[0], 1e-12);
+            var even = ConstantProduct.ImpermanentLoss(ratio, ratio)[0];
+            Assert.Equal(even, WeightedPool.ImpermanentLoss(ratio, ratio, 0.5)[0], 1e-12);
 
             // The exception is a collapse of the base price, because the 80/20 pool holds more of the base.
             var worst = ratio > 0.2 ? even : 1;
-            Assert.InRange(WeightedPool.ImpermanentLoss(ratio, 0.8)[0], -1e-12, worst + 1e-12);
+            Assert.InRange(WeightedPool.ImpermanentLoss(ratio, ratio, 0.8)[0], -1e-12, worst + 1e-12);
             Assert.Equal(ArbitrageLoss.LossRate(ratio), WeightedPool.LossRate(ratio, 0.5)[0], 1e-9 * ratio * ratio);
         });
 
