@@ -25,6 +25,10 @@ namespace ScenarioGrid.Models.Bridges;
 /// the chain for a whole window, or by exhausting the defenders' bonds. A bug bypasses the window, and drains the
 /// bridge for detectionTime plus responseTime. A council only owns the contracts, and freezes no claim.
 /// </para>
+/// <para>
+/// The watchers run on the bridge's hosts. The success probability includes an outage that is under way when a message
+/// is sent and outlasts its window. The share attempted ignores that, so attackers do not wait for an outage.
+/// </para>
 /// <para>Sources: Nomad and Across (windows of 30 minutes and two hours). See the parts for the rest.</para>
 /// </remarks>
 /// <example><code>
@@ -135,6 +139,8 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component,
         var isOpen = Escrow.Open(tick, i) & Escrow.ChainIsUp[i];
         var draws = tick.Words(ClaimDraw, i);
         var maxTheft = Escrow.MaxTheft(i);
+        var persistence = Escrow.Hosting.GetPersistence(i, p.Disputes.Window);
+        Disputes.ObserveHosts(i, !Escrow.Hosting.IsUp(i), persistence);
         Disputes.Open(tick, i, draws.Uniform0, maxTheft, forgeryCost: 0);
         Disputes.StepGriefing(i, draws.Uniform1, Vec.Where(isOpen, tick.Seconds));
         var wins = Disputes.SimulateDispute(tick, i, isOpen);
@@ -146,19 +152,21 @@ public sealed class OptimisticBridge(OptimisticBridge.Parameters p) : Component,
         Disputes.Publish(i);
         Escrow.Publish(tick, i, Theft.StolenFunds.Stolen[i], isHidden: Theft.IsDraining[i]);
         Escrow.RunningCost[i] += p.Disputes.Watchers * p.WatcherCost * tick.Seconds;
-        var lossRate = Disputes.GetFraudRate(maxTheft) * p.Disputes.ClaimShare + Escrow.Hosting.DeceptionRate(i);
+        var fraudRate = Disputes.GetFraudRate(maxTheft, Escrow.Hosting.GetDownShare(i) * persistence);
+        var lossRate = fraudRate * p.Disputes.ClaimShare + Escrow.Hosting.DeceptionRate(i);
         ExpectedLoss[i] = maxTheft * lossRate * tick.Years + Escrow.GetExpectedLoss(tick, i, Theft);
     }
 
     private IEnumerable<AttackRoute> ListRoutes(IWiredInstance self)
     {
         var maxTheft = Escrow.MaxTheft(0)[0];
+        var outageProbability = Escrow.Hosting.GetDownShare(0) * Escrow.Hosting.GetPersistence(0, p.Disputes.Window);
         return
         [
             .. Escrow.Hosting.GetRoutes(self, maxTheft),
             .. Escrow.GetRoutes(self, Theft),
             .. Theft.UpgradeOwner.GetRoutes(self, p.Escrow.Tvl),
-            .. DisputeRoutes.List(self, p.Disputes, maxTheft, Disputes.GetFraudRate(maxTheft)[0]),
+            .. DisputeRoutes.List(self, p.Disputes, maxTheft, Disputes.GetFraudRate(maxTheft, outageProbability)[0]),
         ];
     }
 }

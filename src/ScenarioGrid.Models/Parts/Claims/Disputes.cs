@@ -154,7 +154,8 @@ public sealed record DisputesParameters : PartParameters, IConstrainedParameters
 /// </para>
 /// <para>
 /// At most one fraudulent claim and one griefing challenge are open at a time. A claim submitted while another is open
-/// is ignored. All clocks stop while the chain is halted.
+/// is ignored. All clocks stop while the chain is halted. While the hosts of a bridge are down, its watchers neither
+/// detect a claim nor make a move, and their clock runs on.
 /// </para>
 /// <para>Sources: ethereum-optimism/specs at fd72cf7 (clocks, bonds); OffchainLabs/nitro-contracts at 6748733 (stakes);
 /// Alvarez et al., "BoLD: Fast and Cheap Dispute Resolution" (moves). The rest is derived for this model.</para>
@@ -222,6 +223,9 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     /// attack in the scenario made the claim, or if it can only succeed through censorship or congestion.
     /// </summary>
     public FlagLane IsOutsideFraudProbability { get; } = FlagLane.State();
+
+    /// <summary>True while the hosts of the watchers are down.</summary>
+    public FlagLane AreWatchersDown { get; } = FlagLane.State();
 
     /// <summary>True if the open claim has been challenged.</summary>
     public FlagLane IsDisputed { get; } = FlagLane.State();
@@ -296,7 +300,20 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
     }
 
     /// <summary>Returns the annual rate of fraudulent claims that succeed without censorship or a proof.</summary>
-    public Vec GetFraudRate(Vec total) => p.FraudRate * AttackerShare(total, 0) * EstimatedFraudProbability;
+    /// <param name="total">Total value that can be claimed.</param>
+    /// <param name="outageProbability">Probability that the hosts are down for the whole window of a claim.</param>
+    public Vec GetFraudRate(Vec total, Vec outageProbability = default) =>
+        p.FraudRate * AttackerShare(total, 0) * AddOutage(outageProbability);
+
+    /// <summary>Records the state of the watchers' hosts. Call it before <see cref="Open"/>.</summary>
+    /// <param name="i">The vector of paths.</param>
+    /// <param name="isDown">The paths on which the hosts are down.</param>
+    /// <param name="persistence">Probability that an outage lasts for another window.</param>
+    public void ObserveHosts(int i, Mask isDown, Vec persistence)
+    {
+        AreWatchersDown[i] = isDown;
+        FraudProbability[i] = AddOutage(Vec.Where(isDown, persistence));
+    }
 
     /// <summary>Opens a fraudulent claim, either at random or because an attacker has submitted one.</summary>
     /// <param name="tick">The current tick.</param>
@@ -324,10 +341,14 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
         if (starts.Any)
         {
             StartClaim(tick, i, starts, Vec.Min(total, Vec.Select(attacked, FraudClaim[i], p.ClaimShare * total)));
-            var isCoveredByProbability = spontaneous & (HasDisputeError[i] | (TimeToDetection[i] >= p.Window));
+            var isMissed = AreWatchersDown[i] | (TimeToDetection[i] >= p.Window);
+            var isCoveredByProbability = spontaneous & (HasDisputeError[i] | isMissed);
             IsOutsideFraudProbability[i] = Mask.Select(starts, !isCoveredByProbability, IsOutsideFraudProbability[i]);
         }
     }
+
+    /// <summary>Returns the probability that a claim succeeds, given that of an outage throughout its window.</summary>
+    private Vec AddOutage(Vec probability) => EstimatedFraudProbability + (1 - EstimatedFraudProbability) * probability;
 
     private void StartClaim(in Tick tick, int i, Mask starts, Vec value)
     {
@@ -390,10 +411,11 @@ public sealed class Disputes(DisputesParameters p, double capitalCost) : Part
             var isClaimantTurn = active & (timeToReply > tolerance);
             var isHonestTurn = active & !isClaimantTurn;
             timeToReply = Vec.Select(isClaimantTurn, Vec.Max(timeToReply - blockTime, 0), timeToReply);
-            timeToDetection -= Vec.Where(isHonestTurn, blockTime);
+            var isWatched = isHonestTurn & !AreWatchersDown[i];
+            timeToDetection -= Vec.Where(isWatched, blockTime);
             clock -= Vec.Where(isHonestTurn, blockTime);
             var inclusion = Vec.Select(censored, censoredInclusion, normalInclusion);
-            var included = isHonestTurn & (timeToDetection <= tolerance) & (draw.Uniform0 < inclusion);
+            var included = isWatched & (timeToDetection <= tolerance) & (draw.Uniform0 < inclusion);
             movesLeft -= included.ToIndicator();
             var won = included & (movesLeft <= 0);
             var continues = included & !won;

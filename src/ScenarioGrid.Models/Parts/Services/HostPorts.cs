@@ -41,4 +41,11 @@ public sealed class HostPorts(string slot, bool isUp, double hostId) : Part
 
     /// <summary>Fee of the host for one tick.</summary>
     public Lane<Usd> Price { get; } = Lane.Input<Usd>(slot + ".price", fallback: 0);
+
+    /// <summary>Returns the probability that an outage of exponential length lasts for some more seconds.</summary>
+    internal Vec GetPersistence(int i, double seconds)
+    {
+        var recoveryRate = Vec.Where(DownShare[i] > 0, Outages[i] / DownShare[i]);
+        return LaneMath.Exp(-recoveryRate * (seconds / Tick.SecondsPerYear));
+    }
 }

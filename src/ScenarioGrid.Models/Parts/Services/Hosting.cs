@@ -16,9 +16,9 @@ namespace ScenarioGrid.Models.Parts.Services;
 /// </remarks>
 [Slot(
     "host",
-    "Infrastructure on which the nodes run. An outage stops a feed, a bridge or a sequencer. A takeover falsifies "
-    + "a feed's prices and robs a multisig or optimistic bridge, but harms no light client or rollup. The watchers, "
-    + "provers and council of a rollup do not run on it.")]
+    "Infrastructure on which the nodes run. An outage stops a feed, a sequencer, or a bridge and its watchers. A "
+    + "takeover falsifies a feed's prices and robs a multisig or optimistic bridge, but harms no light client or "
+    + "rollup. The watchers, provers and council of a rollup do not run on it.")]
 [Slot(
     "secondHost",
     "Second provider of infrastructure, which the nodes use in addition to the first. They keep running while "
@@ -80,6 +80,14 @@ public sealed class Hosting : Part
 
     /// <summary>Records and returns the hosting fees of the tick.</summary>
     public Vec Pay(int i) => HostingCost[i] = First.Price[i] + Vec.Where(!IsSameHost(i), Second.Price[i]);
+
+    /// <summary>Returns the expected share of time in which all hosts are down.</summary>
+    internal Vec GetDownShare(int i) => First.DownShare[i] * Vec.Select(HasOneHost(i), 1, Second.DownShare[i]);
+
+    /// <summary>Returns the probability that an outage of all hosts lasts for some more seconds.</summary>
+    internal Vec GetPersistence(int i, double seconds) => (First.DownShare[i] > 0).None
+        ? 0
+        : First.GetPersistence(i, seconds) * Vec.Select(HasOneHost(i), 1, Second.GetPersistence(i, seconds));
 
     /// <summary>Returns the route of false data, if a host is connected.</summary>
     internal IEnumerable<AttackRoute> GetRoutes(IWiredInstance self, double takes)
