@@ -41,7 +41,12 @@ public sealed class ShockSchedule
     public ShockSchedule(IReadOnlyList<Entry> entries, IReadOnlyList<Instance> instances, IEnumerable<Lane> pushed)
     {
         var byName = instances.ToDictionary(instance => instance.Name, StringComparer.Ordinal);
-        foreach (var group in entries.GroupBy(e => (e.Target, e.StressInput)))
+        var onsets =
+            from entry in entries
+            let input = entry.Shock.OnsetInput
+            where input is not null && byName[entry.Target].Kind.FindPort(input) is not null
+            select entry with { Shock = new HeldOnset(entry.Shock), StressInput = input };
+        foreach (var group in entries.Concat(onsets).GroupBy(e => (e.Target, e.StressInput)))
         {
             _inputs.Add(new ShockedInput(byName[group.Key.Target].Port(group.Key.StressInput)[0], [.. group]));
         }
@@ -74,6 +79,12 @@ public sealed class ShockSchedule
         {
             input.Apply(tick);
         }
+    }
+
+    /// <summary>The value of a shock at its onset, which lasts for ever.</summary>
+    private sealed class HeldOnset(Shock shock) : Shock
+    {
+        public override double ValueAt(double seconds, double severity) => shock.ValueAt(seconds: 0, severity);
     }
 
     private sealed class ShockedInput(Lane input, Entry[] entries)

@@ -13,6 +13,12 @@ public abstract class Shock
     public abstract double ValueAt(double seconds, double severity);
 
     /// <summary>
+    /// The name of a second stress input of the target, or null. It receives the value at the onset from then on, even
+    /// after the shock has ended. The target can then tell two adjacent shocks from one long shock.
+    /// </summary>
+    public virtual string? OnsetInput => null;
+
+    /// <summary>
     /// The largest change of the stress input that one tick may span. For a multiplier, it applies to the logarithm.
     /// The engine also limits the change to 5 % of the shock's peak, which suffices for most inputs other than prices.
     /// </summary>

@@ -90,10 +90,16 @@ public sealed class Rule : Component
     /// <summary>Sum of the severities of the shocks of the kind signal that are under way.</summary>
     [StartsLoss] public Lane<Number> Signal { get; } = Lane.StressInput<Number>(0);
 
+    /// <summary>Sum of the severities of all signals that have begun, including those that have ended.</summary>
+    public Lane<Number> SignalsBegun { get; } = Lane.StressInput<Number>(0);
+
+    /// <summary>The value of signalsBegun in the previous tick.</summary>
+    public Lane<Number> PreviousSignalsBegun { get; } = Lane.State<Number>();
+
     /// <summary>The signal in the previous tick.</summary>
     public Lane<Number> PreviousSignal { get; } = Lane.State<Number>();
 
-    /// <summary>The lowest signal since the latest step, including the one at that step.</summary>
+    /// <summary>The lowest signal since the latest step, without the signals that began in the same tick.</summary>
     public Lane<Number> LowestSignal { get; } = Lane.State<Number>();
 
     /// <summary>Sum of the signals that began after the latest step, whether or not they have ended.</summary>
@@ -247,8 +253,12 @@ public sealed class Rule : Component
     {
         for (var i = 0; _program.ReadsSignal && i < Signal.Vectors; i++)
         {
-            NewSignals[i] += Vec.Max(Signal[i] - PreviousSignal[i], 0);
-            LowestSignal[i] = Vec.Min(LowestSignal[i], Signal[i]);
+            // The signal itself does not rise if one ends as another begins. Shocks of other kinds report no onset.
+            var rise = Vec.Max(Signal[i] - PreviousSignal[i], 0);
+            var begun = Vec.Max(SignalsBegun[i] - PreviousSignalsBegun[i], rise);
+            NewSignals[i] += begun;
+            LowestSignal[i] = Vec.Min(LowestSignal[i], Vec.Max(Signal[i] - begun, 0));
+            PreviousSignalsBegun[i] = SignalsBegun[i];
             PreviousSignal[i] = Signal[i];
         }
     }

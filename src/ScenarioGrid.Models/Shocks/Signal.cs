@@ -33,6 +33,8 @@ public sealed class Signal(Signal.Parameters p) : Shock
         [Bounds(1, 31_536_000, AllowsNone = true)] public Quantity<Second> For { get; init; } = new(Quantity.None);
     }
 
+    public override string OnsetInput => "signalsBegun";
+
     public override double ValueAt(double seconds, double severity) => seconds < p.For ? severity : 0;
 
     public override IReadOnlyList<double> GetBreakpoints(double severity) => p.For.IsNone ? [] : [p.For];

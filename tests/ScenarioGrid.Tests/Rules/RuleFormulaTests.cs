@@ -143,6 +143,24 @@ public sealed class RuleFormulaTests
         Assert.Equal(steps, Estimate(campaign, "r.n.mean"));
     }
 
+    /// <summary>The steps are on the hour, and each signal lasts 20 minutes.</summary>
+    [Theory]
+    [InlineData("70m", "90m")]
+    [InlineData("70m", "100m")]
+    [InlineData("50m", "70m")]
+    [InlineData("90m", "110m")]
+    [InlineData("70m", "80m")]
+    [InlineData("70m", "90m", "110m")]
+    public void Each_short_signal_counts_once_whether_or_not_it_adjoins_another(params string[] onsets)
+    {
+        var signals = onsets.Select(at => $"{{at: {at}, shock: signal, rule: r, for: 20m}}");
+        var stress = $"  stress: [{string.Join(", ", signals)}]";
+
+        var campaign = TestCampaigns.Parse(Create(Counter.Replace("n + 1", "n + signal"), stress, tick: "10m"));
+
+        Assert.Equal(onsets.Length, Estimate(campaign, "r.n.mean"));
+    }
+
     [Fact]
     public void The_size_of_a_block_changes_no_bit()
     {
