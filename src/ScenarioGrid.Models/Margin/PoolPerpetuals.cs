@@ -200,6 +200,13 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
                 yield return ("pool", FormattableString.Invariant(
                     $"is {Pool.Value:N0} USD, but must exceed the positions' profit of {InitialProfit:N0} USD"));
             }
+
+            if (Volume > 0 && Leverage * MaintenanceMargin >= 1)
+            {
+                yield return ("leverage", FormattableString.Invariant(
+                    $"a leverage of {Leverage.Value:G6} is a margin of {100 / Leverage.Value:G4} %, which must exceed ")
+                    + "maintenanceMargin, or every position would be liquidated as it opens; lower one of them");
+            }
         }
 
         /// <summary>Returns the positions from the file, grown to the limits if they are filled, or null.</summary>

@@ -175,6 +175,14 @@ public sealed class OptionVault(OptionVault.Parameters p) : Component
                 yield return (
                     "rollTime", "rollTime must be below tenor, or the vault would buy back its options immediately");
             }
+
+            var notionalPerEquity = Leverage * (Sells == Side.Both ? 2 : 1);
+            if (Positions is null && notionalPerEquity * MaintenanceMargin > 1)
+            {
+                yield return ("leverage", FormattableString.Invariant(
+                    $"the equity is {100 / notionalPerEquity:G4} % of the notional value sold, which is below ")
+                    + "maintenanceMargin, so the vault would be ruined at the start; lower leverage or the margin");
+            }
         }
 
         /// <inheritdoc/>

@@ -60,7 +60,7 @@ namespace ScenarioGrid.Models.Portfolios;
 [MainMeasures("netAssetValue", "drawdown", "tradingCost", "trackingError")]
 public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Component
 {
-    public sealed record Parameters
+    public sealed record Parameters : IConstrainedParameters
     {
         /// <summary>Initial value of the portfolio.</summary>
         [Bounds(100, 1e12)] public Quantity<Usd> Value { get; init; } = new(10e6);
@@ -108,6 +108,18 @@ public sealed class BalancedPortfolio(BalancedPortfolio.Parameters p) : Componen
         /// <summary>Ratio of equity to token value below which lenders liquidate the whole portfolio.</summary>
         [RiskTerm(Looser.Neither)]
         [Bounds(0, 0.99)] public Quantity<Fraction> MaintenanceMargin { get; init; } = new(0.1);
+
+        /// <inheritdoc/>
+        public IEnumerable<(string Parameter, string Message)> Check()
+        {
+            var initialWeight = Math.Min(Multiplier * (1 - Floor), LeverageLimit);
+            if (TargetVolatility.IsNone && Floor > 0 && initialWeight * MaintenanceMargin > 1)
+            {
+                yield return ("leverageLimit", FormattableString.Invariant(
+                    $"the equity starts at {100 / initialWeight:G4} % of the tokens' value, which is below ")
+                    + "maintenanceMargin, so lenders would liquidate at once; lower leverageLimit or the margin");
+            }
+        }
     }
 
     /// <summary>Holdings and rebalancing trades.</summary>
