@@ -38,4 +38,13 @@ public enum ConnectionRelation
 
     /// <summary>Splitting a consumer that works for the provider, as a hedger does, does not help it.</summary>
     SplitDoesTheWorkOnce,
+
+    /// <summary>Stopping a source of prices raises no value of the consumer and lowers no drawdown.</summary>
+    StalePriceHidesNoLoss,
+
+    /// <summary>If a fall harms the consumer, a larger one raises no value and lowers no drawdown.</summary>
+    LargerFallHidesNoLoss,
+
+    /// <summary>Stopping the provider on which the consumer's defenders run costs as much as removing them.</summary>
+    StoppedDefenderIsAbsent,
 }

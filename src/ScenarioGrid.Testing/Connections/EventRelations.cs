@@ -25,6 +25,8 @@ internal sealed class EventRelations(Connection connection, GeneratedSystem syst
 
     private static readonly string[] OtherParts = [$"{Consumer}2", $"{Consumer}3", $"{Consumer}4"];
 
+    private readonly ValueRelations _values = new(connection, system);
+
     private IEnumerable<string> Stoppages =>
         system.EventNames.Where(name => name.StartsWith(Stop, StringComparison.Ordinal));
 
@@ -63,6 +65,9 @@ internal sealed class EventRelations(Connection connection, GeneratedSystem syst
             QuietTimeLowersNoWait when system.Has(Rush) && connection.Consumer.Stage == Stage.Defence => AddQuietTime(),
             SplitLowersNoLoss when CanSplit => Split(),
             SplitDoesTheWorkOnce when CanSplit && connection.Consumer.IsClientSlot(connection.Slot.Name) => SplitWork(),
+            StalePriceHidesNoLoss when ReadsProvider && system.Has(Pause) => _values.StopPrices(),
+            LargerFallHidesNoLoss when ReadsProvider => _values.DeepenFall(),
+            StoppedDefenderIsAbsent when system.Has(PauseFromStart) => StopDefenders(),
             _ => [],
         };
         return RelationResult.From([.. violations], "The system lacks the event.");
@@ -72,7 +77,7 @@ internal sealed class EventRelations(Connection connection, GeneratedSystem syst
         or { IsLoss: true } or { Name: WellKnownNames.Ports.VictimLoss };
 
     /// <summary>Returns the change below which two figures count as equal.</summary>
-    private static double GetResolution(PortInfo port) => port.Unit == Usd.Info || port.Unit == Token.Info ? 1e4 : 0.01;
+    public static double GetResolution(PortInfo port) => port.Unit == Usd.Info || port.Unit == Token.Info ? 1e4 : 0.01;
 
     private static string? FindLower(PortInfo port, Figure actual, Figure floor, double tolerance = Tolerance) =>
         floor.Value > 0 && actual.Value < (1 - tolerance) * floor.Value - GetResolution(port)
@@ -180,6 +185,23 @@ internal sealed class EventRelations(Connection connection, GeneratedSystem syst
         var isEmpty = reopened.GetFinal(Provider, "knownBacking").Value < BalanceTolerance;
         var harms = Measures.Where(measure => IsLoss(measure.Port) || measure.Port.IsEvent);
         return isEmpty ? FindLower(harms, reopened, Rob("none")) : [];
+    }
+
+    private IEnumerable<string?> StopDefenders()
+    {
+        var defenders = Setups.Defenders.Where(defender => defender.Slot == connection.Slot.Name
+            && connection.Consumer.IndexOf(defender.Removal.Split('=')[0]) >= 0);
+        foreach (var (_, removal, loss, threats) in defenders)
+        {
+            static Campaign Set(Campaign campaign, string key) => Restatements.Set(campaign, $"{Consumer}.{key}");
+            var threatened = threats.Aggregate(system.Campaign, Set);
+            var stopped = new GeneratedSystem(threatened).Run(Jump, PauseFromStart);
+            var removed = new GeneratedSystem(Set(threatened, removal), removal).Run(Jump);
+            foreach (var violation in FindLower(Measures.Where(measure => measure.Port.Name == loss), stopped, removed))
+            {
+                yield return violation;
+            }
+        }
     }
 
     private IEnumerable<string?> FindVictims()

@@ -10,6 +10,16 @@ internal static class Events
 {
     public const string Jump = "jump";
     public const string Slide = "slide";
+
+    /// <summary>A jump of twice the size.</summary>
+    public const string Crash = "crash";
+
+    /// <summary>A small fall that is over halfway, so that only a peak or a drawdown shows it.</summary>
+    public const string Dip = "dip";
+
+    /// <summary>A rise of the volatility that is over halfway.</summary>
+    public const string Turbulence = "turbulence";
+
     public const string Theft = "theft";
     public const string Rush = "rush";
     public const string Quiet = "quiet";
@@ -46,6 +56,15 @@ internal static class Events
         var fall = $"shock: price-jump, market: {system.Market}, size: -30 %";
         yield return (Jump, $"at: {Time(Onset)}, {fall}");
         yield return (Slide, $"at: {Time(Onset - 1)}, {fall}, fall: {Time(1)}");
+        var move = $"at: {Time(Onset)}, shock: price-jump, market: {system.Market}";
+        yield return (Crash, $"{move}, size: -60 %");
+        yield return (Dip, $"{move}, size: -5 %, recovery: {FormatTime(1, horizon / 4)}");
+        if (Accepts(system, system.Market, "volatilityMultiple"))
+        {
+            var shock = $"shock: volatility, market: {system.Market}, multiple: 10";
+            yield return (Turbulence, $"at: {Time(Onset)}, {shock}, for: {Time(1)}, halfLife: 0s");
+        }
+
         foreach (var stopped in PlatformSlots.Select(slot => $"{Provider}-{slot}").Prepend(Provider))
         {
             if (FindStoppage(system, stopped) is { } shock)

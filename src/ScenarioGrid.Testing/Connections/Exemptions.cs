@@ -34,6 +34,9 @@ internal static class Exemptions
             "The slot only adds the gas of liquidations to the chain's demand. The exchange measures its own loss."),
         new(StoppageArrives, "on-chain-pricer.chain", "proof-of-work-chain",
             "No account fits into one of its blocks, so nothing is included even without a halt."),
+        new(StoppageArrives, "option-vault.surface", "*",
+            "Only the check of the margin reads the publications. The vault is valued at the present volatilities, "
+            + "and counts as ruined at the end if it is below its margin at them."),
         new(StoppageArrives, "prover-fleet.chain", "*",
             "The provers' own measures are those of proving. The rollup or bridge that uses them waits for the halt."),
         new(StoppageArrives, "risk-steward.venue", "*",
@@ -52,5 +55,17 @@ internal static class Exemptions
         new(GradualMoveLosesAsMuch, "balanced-portfolio.oracle", "*",
             "The portfolio rebalances at the market price during a gradual move, as its owner would. The oracle only "
             + "decides its liquidation."),
+
+        new(StalePriceHidesNoLoss, "*.underlying *.quoteMarket", "*",
+            "The campaign defines the token's price by that oracle, so the oracle's price is the one that it tests."),
+        new(StalePriceHidesNoLoss, "pool-perpetuals.oracle", "*",
+            "Positions trade at the oracle's price, so a stoppage changes what the pool really pays. Open positions "
+            + "are valued at the market price."),
+
+        new(LargerFallHidesNoLoss, "balanced-portfolio.router treasury.router", "principal-token-venue",
+            "The tokens that the thin pool cannot buy are valued at the market price. A sale there costs more."),
+
+        new(StoppedDefenderIsAbsent, "optimistic-rollup.host", "*",
+            "The slot names the sequencer's host. A rollup's watchers are other parties, which need only its parent."),
     ];
 }

@@ -70,6 +70,21 @@ public class ConnectionTests
         Assert.Equal([ConnectionRelation.StoppageArrives, ConnectionRelation.HaltStopsMoney], violated);
     }
 
+    [Theory]
+    [InlineData("token-holder", null)]
+    [InlineData("trusting-holder", ConnectionRelation.StalePriceHidesNoLoss)]
+    [InlineData("filtering-holder", ConnectionRelation.LargerFallHidesNoLoss)]
+    public void A_plug_in_that_values_its_tokens_at_a_false_price_is_found(string kind, ConnectionRelation? expected)
+    {
+        var connection = Connection.List(WithPlugins)
+            .Single(candidate => candidate.Consumer.Name == kind && candidate.Provider.Name == "push-feed");
+
+        var results = new ConnectionChecker(WithPlugins).Check(connection);
+
+        var violated = results.Where(result => result.IsDefect).Select(result => (ConnectionRelation?)result.Relation);
+        Assert.Equal(expected, violated.SingleOrDefault(relation => relation != ConnectionRelation.StoppageArrives));
+    }
+
     [Fact]
     [Trait("Length", "Long")]
     public void The_common_properties_include_the_connections_of_a_plug_in()
