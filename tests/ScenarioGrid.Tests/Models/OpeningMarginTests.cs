@@ -19,7 +19,7 @@ public class OpeningMarginTests
     [InlineData("option-vault, surface: surface, sells: puts, leverage: 6, maintenanceMargin: 9 %", true)]
     [InlineData(Portfolio + ", leverageLimit: 8, maintenanceMargin: 20 %", false)]
     [InlineData(Portfolio + ", leverageLimit: 4, maintenanceMargin: 20 %", true)]
-    [InlineData("portfolio-margin, surface: surface, router: pool, marginModel: standard, "
+    [InlineData("portfolio-margin, surface: surface, router: pool, marginModel: cross, "
         + "standardInitialMargin: 5 %, standardMaintenanceMargin: 6 %", false)]
     public void The_initial_margin_must_cover_the_maintenance_margin(string keys, bool isValid)
     {

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Cli.Commands.Doctor;
 internal static class ReferenceSimulation
 {
     /// <summary>The result hash on Linux x64. A test fails with the new value when one of the models changes.</summary>
-    public const string Hash = "7579d7d5642aedfc5bac198974963ce37d95fcc85423ac3e4c28437142d8ba64";
+    public const string Hash = "3ca5bff6a110584fcaf447ceec46fcc6cace5b52586ff214bd475a3753996a02";
 
     private const string Text = """
         version: 1
