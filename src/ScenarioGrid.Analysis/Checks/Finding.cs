@@ -34,6 +34,10 @@ public sealed record Finding(FindingCode Code, FindingSeverity Severity)
     /// <summary>The limit whose addition settles the finding, or null.</summary>
     public MissingLimit? Missing { get; init; }
 
+    /// <summary>The oracle and its victim, if the finding is about free credit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public OracleGap? Gap { get; init; }
+
     /// <summary>Named figures in base units (USD, seconds, fractions), in alphabetical order. All are finite.</summary>
     [JsonInclude]
     public IReadOnlyDictionary<string, double> Figures { get; private init; } =

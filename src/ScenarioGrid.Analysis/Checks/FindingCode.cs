@@ -27,9 +27,11 @@ public enum FindingCode
 
     /// <summary>
     /// Losses after the end of the scenario take the limit's statistic to <c>value</c>. <c>horizon</c> is a sufficient
-    /// one in seconds.
+    /// one in seconds. If loans cannot be liquidated, prices have moved until <c>stuckUntil</c>.
     /// </summary>
-    /// <remarks>Subject: limit. Parent: the stress case, if any. Figures: <c>horizon</c>, <c>value</c>.</remarks>
+    /// <remarks>
+    /// Subject: limit. Parent: the stress case, if any. Figures: <c>horizon</c>, <c>value</c>, <c>stuckUntil</c>.
+    /// </remarks>
     HorizonTooShort,
 
     /// <summary>A rule reads a price, and has a duration that outlasts the horizon, after which markets are calm.
@@ -289,7 +291,8 @@ public enum FindingCode
     /// </summary>
     /// <remarks>
     /// Subject: instance and route, as in <c>bridge.upgrade</c>. Parent: the stress case, if any. Figures:
-    /// <c>takes</c>, <c>maxTakes</c>, <c>cost</c>, <c>capital</c>, <c>budget</c>.
+    /// <c>takes</c>, <c>maxTakes</c>, <c>cost</c>, <c>capital</c>, <c>budget</c>, <c>lacksBudget</c> if its attack
+    /// states none, and <c>isStressed</c> if it is priced after the shocks.
     /// </remarks>
     RouteProfitable,
 
@@ -512,4 +515,20 @@ public enum FindingCode
     /// <summary>The limit that the reported configuration breaches most, with the values to try next.</summary>
     /// <remarks>Subject: the limit. Parent: the stress case. Figures: <c>value</c>, <c>excess</c>.</remarks>
     LimitBlocks,
+
+    // The codes below withhold a pass. They follow the others, so that those keep their numbers.
+
+    /// <summary>
+    /// From <c>time</c> on, an oracle reads <c>ratio</c> times its market's price, and anyone can take an amount at a
+    /// profit. That breaches a limit, or no limit covers it.
+    /// </summary>
+    /// <remarks>
+    /// Subject: the limit, or else the loss. Parent: the stress case, if any. Figures: <c>takes</c>, <c>time</c>,
+    /// <c>ratio</c>, <c>isStaged</c>, <c>limit</c>, <c>value</c>, <c>peak</c>.
+    /// </remarks>
+    FreeCredit,
+
+    /// <summary>A plug-in lacks a port that a check needs.</summary>
+    /// <remarks>Subject: instance and port. Parent: the stress case, if any.</remarks>
+    PortMissing,
 }

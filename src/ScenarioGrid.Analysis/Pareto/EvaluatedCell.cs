@@ -34,7 +34,8 @@ public sealed record EvaluatedCell(
     internal bool IsSkipped { get; init; }
 
     /// <summary>True if a loss breaches its limit at its peak. No assumed input is then to blame.</summary>
-    internal bool BreachesAtPeak => Checks.Any(check => check.Reason?.Code == FindingCode.PeakExceedsLimit);
+    internal bool BreachesAtPeak =>
+        Checks.Any(check => check.Reason?.Code is FindingCode.PeakExceedsLimit or FindingCode.FreeCredit);
 
     /// <summary>True if the cell meets the limits, but a check has found a condition on which that rests.</summary>
     internal bool IsConditional => HasObjection(CaseOutcome.Conditional) && MeetsLimits && IsTested;

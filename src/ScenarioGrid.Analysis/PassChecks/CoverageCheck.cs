@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Gating;
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Units;
@@ -16,8 +17,17 @@ internal sealed class CoverageCheck : IPassCheck
     public IEnumerable<CaseCheck> Run(CellInspector inspector, List<RequiredCase> cases)
     {
         var plan = new ScenarioPlan(inspector.Campaign);
+        var getMissingPorts = inspector.AnalyseByWiring(MissingPorts.Find);
         return cases.Select(required =>
         {
+            var missing = getMissingPorts(required);
+            var unused = missing.Count > 0 ? UnusedAlternatives.Find(plan, required.Request.Settings) : null;
+            if (missing.Find(port => !unused!.Contains(port.Instance)) is { } port)
+            {
+                var finding = new Finding(FindingCode.PortMissing, FindingSeverity.Error) { Subject = port.Name };
+                return required.Withhold(Check, CaseOutcome.NotTested, finding);
+            }
+
             var coverage = new CaseCoverage(plan, required.Request.Settings);
             var thefts = coverage.ListUnusedThefts().Where(theft => !IsUsedInTwin(plan, theft, required, cases));
             return (coverage.FindGap() ?? FindMissingThief(inspector, required, thefts)) is { } gap

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// <remarks>
 /// Some paths of every case are simulated with and without a continuation. If the later losses use a
 /// noticeable share of a limit's headroom, all paths of the case decide whether the limit still holds. The same
-/// applies to the tactics that no search tries because they outlast the horizon.
+/// applies to the tactics that no search tries because they outlast the horizon, and to <see cref="StuckLoans"/>.
 /// </remarks>
 internal sealed class HorizonCheck : IPassCheck
 {
@@ -34,11 +34,15 @@ internal sealed class HorizonCheck : IPassCheck
     {
         var tightest = FindTightest(cases);
         var trials = cases.ConvertAll(required => CreateTrial(inspector, required, tightest.Contains(required.Id)));
-        inspector.Run(trials.SelectMany(trial => trial.Requests));
+        var getWired = inspector.AnalyseByWiring(wired => wired);
+        var lenders = trials.ConvertAll(trial => new StuckLoans(trial, getWired(trial.Case)));
+        inspector.Run(trials.SelectMany(trial => trial.Requests).Concat(lenders.SelectMany(loans => loans.Requests)));
         inspector.Run(trials.SelectMany(trial => trial.GetControlRequests()));
 
         var neededHorizon = trials.Max(trial => trial.Continuation.Horizon);
-        return inspector.ExamineCases(trials, (own, trial) => Examine(trial with { Inspector = own }, neededHorizon));
+        var pairs = trials.Zip(lenders, (trial, loans) => (Usual: trial, Stuck: loans.CreateTrial())).ToList();
+        return inspector.ExamineCases(
+            pairs, (own, pair) => Examine(pair.Usual with { Inspector = own }, pair.Stuck, neededHorizon));
     }
 
     /// <summary>Returns the base case and the tightest case of each limit. Of equal cases, the last counts.</summary>
@@ -189,7 +193,7 @@ internal sealed class HorizonCheck : IPassCheck
         return result.Outcome == CaseOutcome.Holds ? null : result;
     }
 
-    private CaseCheck Examine(HorizonTrial trial, double neededHorizon)
+    private CaseCheck Examine(HorizonTrial trial, HorizonTrial? stuck, double neededHorizon)
     {
         var hasRules = trial.Inspector.Campaign.Instances.Any(instance => instance.Kind.Program is not null);
         if (hasRules && FollowRules(trial) is { } drained)
@@ -204,7 +208,8 @@ internal sealed class HorizonCheck : IPassCheck
             return atEnd;
         }
 
-        var others = FindUnmaskedWaits(trial).Concat(CreateSlowTrials(trial.Inspector, trial.Case));
+        HorizonTrial[] moving = stuck is null ? [] : [stuck with { Inspector = trial.Inspector }];
+        var others = FindUnmaskedWaits(trial).Concat(CreateSlowTrials(trial.Inspector, trial.Case)).Concat(moving);
         foreach (var result in others.Select(other => Judge(other, neededHorizon)))
         {
             if (result.Outcome != CaseOutcome.Holds)
@@ -240,7 +245,7 @@ internal sealed class HorizonCheck : IPassCheck
         {
             var reason = new Finding(FindingCode.HorizonTooShort, FindingSeverity.Error) { Subject = breach.After.Text }
                 .With("horizon", Math.Max(neededHorizon, trial.Continuation.Horizon))
-                .With("value", breach.Value);
+                .With("value", breach.Value).With("stuckUntil", trial.Continuation.Moves?.End);
             return required.Withhold(Check, CaseOutcome.NotTested, reason);
         }
 

@@ -18,6 +18,9 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
     /// <summary>The factor by which a running cost may speed up, as with compound interest (assumed).</summary>
     private const double MaxSpeedUp = 2;
 
+    /// <summary>The indices of the limits that the continuation tests, or null for all.</summary>
+    public IReadOnlyList<int>? JudgedLimits { get; init; }
+
     /// <summary>The case at the horizon, and at the end of the continuation.</summary>
     public CaseRequest[] Requests => [Inspector.CreateRequest(Case, Paths), Continue(Continuation)];
 
@@ -80,10 +83,11 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         }
 
         var control = Run(GetControlRequests());
-        return [.. Limits.Select(limit =>
+        LaterChange GetChange(int limit) =>
             control is not null && NeedsControl(limit, stressed) && !IsDrained(limit, control)
-            ? CompareWithControl(limit, stressed, control)
-            : Compare(limit, stressed))];
+                ? CompareWithControl(limit, stressed, control)
+                : Compare(limit, IsJudged(limit) ? stressed : stressed with { After = stressed.Before });
+        return [.. Limits.Select(GetChange)];
     }
 
     /// <summary>Returns the figures that become materially worse, but stay within their limits.</summary>
@@ -115,7 +119,9 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
 
     /// <remarks>In a sum, an income can offset a later loss, so that the figure does not move.</remarks>
     private bool NeedsControl(int limit, ResultPair stressed) =>
-        !GetTerms(limit).All(IsCreditLoss) && (IsSum(limit) || Compare(limit, stressed).Moves);
+        IsJudged(limit) && !GetTerms(limit).All(IsCreditLoss) && (IsSum(limit) || Compare(limit, stressed).Moves);
+
+    private bool IsJudged(int limit) => JudgedLimits?.Contains(limit) ?? true;
 
     /// <summary>
     /// Returns true if a rule's loss outgrows its pace so far on every path, without stress or chance.

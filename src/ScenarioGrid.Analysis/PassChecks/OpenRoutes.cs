@@ -16,7 +16,7 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// <param name="Finding">The route's figures, and the values of any assumed inputs that open it.</param>
 internal sealed record OpenRoute(RequiredCase Case, FigureTerm Figure, Finding Finding);
 
-/// <summary>The open routes of one cell in all its cases, as stated and under the assumptions.</summary>
+/// <summary>The open routes of one cell in all its cases, at the start and under their stresses.</summary>
 /// <remarks>
 /// A route is only as certain as the inputs of its formula. It is therefore reviewed again at the corners of the
 /// listed assumptions, and at the adverse end of each default that its kind declares uncertain.
@@ -88,6 +88,7 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         var scope = GetScope(required);
         var stated = new RouteReview(_plan, required.Request.Settings, scope);
         var open = stated.Open.ConvertAll(route => new OpenRoute(required, route.Figure, route.Finding));
+        open.AddRange([.. ReviewUnderStress(required, scope, stated)]);
         if (stated.Narrow.Count == 0 && campaign.Assumptions.Count == 0)
         {
             return open;
@@ -113,6 +114,21 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
 
         return open.Concat(opened);
     }
+
+    /// <summary>Returns the routes that the shocks of any named case open or enlarge.</summary>
+    private IEnumerable<OpenRoute> ReviewUnderStress(RequiredCase required, RouteScope scope, RouteReview stated)
+    {
+        var settings = required.Request.Settings;
+        var states = campaign.NamedCases.Select((_, index) => new StressedState(_plan.InCase(index), settings));
+        return
+            from stress in states.Where(state => !state.IsCalm)
+            from route in new RouteReview(_plan, settings, scope, stress).Open
+            where !stated.Open.Exists(known => known.Finding.Subject == route.Finding.Subject
+                && !(GetAmount(route.Finding) > GetAmount(known.Finding)))
+            select new OpenRoute(required, route.Figure, route.Finding.With("isStressed", 1));
+    }
+
+    private static double? GetAmount(Finding route) => route.GetFigure("takes") ?? route.GetFigure("maxTakes");
 
     private VariedCase CreateVariedCase(RequiredCase required) => new(_plan, required.Id.StressCase, required.Request);
 
@@ -142,10 +158,10 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
         var draws = Enumerable.Range(0, Draws).Select(n => ComputeWith(worst, worst.Set(worst.Draw(n)))).ToList();
         foreach (var index in Enumerable.Range(0, terms.Length))
         {
-            // A route that only an assumed input opens has the figure 0 as stated.
+            // A route that only an assumed input or a stress opens has the figure 0 as stated.
             var opened = All.Where(
                 route => route.Figure == terms[index] && terms[index].Figure == ExactFigure.PricedLoss)
-                .Max(route => route.Finding.GetFigure("takes") ?? route.Finding.GetFigure("maxTakes"));
+                .Max(route => GetAmount(route.Finding));
             var values = stated.Concat(corners).Select(losses => losses[index]);
             var ceiling = values.Concat([draws.Average(losses => losses[index]), opened]).Max();
             yield return stated.TrueForAll(losses => losses[index] is not null) && ceiling > 0 ? ceiling : null;

@@ -12,14 +12,17 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// </remarks>
 internal sealed class RouteReview
 {
+    private const string Budget = WellKnownNames.Parameters.Budget;
+
     private readonly HashSet<string> _names = [];
 
     /// <param name="plan">The plan of the campaign.</param>
     /// <param name="settings">The settings of the case.</param>
     /// <param name="scope">The attacks that occur, and the instances that the configuration does not use.</param>
-    public RouteReview(ScenarioPlan plan, double[] settings, RouteScope scope)
+    /// <param name="stress">The stressed state in which the routes are priced, or null for the start.</param>
+    public RouteReview(ScenarioPlan plan, double[] settings, RouteScope scope, StressedState? stress = null)
     {
-        var figures = new CaseFigures(plan, settings);
+        var figures = new CaseFigures(plan, settings, stress);
         var system = figures.IsValid ? figures.Analysis.Instances : [];
         var schedule = plan.GetSchedule(settings);
         var routes = system.ExceptBy(scope.Unused, owner => owner.Name)
@@ -30,14 +33,13 @@ internal sealed class RouteReview
             var name = $"{owner}.{route.Name}";
             _names.Add(name);
             var figure = route.IsEconomic ? ExactFigure.PricedLoss : ExactFigure.AnnualLoss;
-            if (figures.IsLimited(owner, figure))
+            if ((stress is not null && !route.IsEconomic) || figures.IsLimited(owner, figure))
             {
                 continue;
             }
 
             var attacks = system.IntersectBy(route.StagedBy.Intersect(scope.Attacks), attack => attack.Name).ToList();
-            var budget = attacks.Max(
-                attack => attack.FindValue(WellKnownNames.Parameters.Budget) * schedule.Of(attack.Name).Severity);
+            var budget = attacks.Max(attack => FindBudget(attack, schedule.Of(attack.Name).Severity));
             var price = route.Capital ?? route.Cost;
             var isStaged = route.IsEconomic && attacks.Count > 0;
             if (isStaged && (route.HasDefence || price is null))
@@ -65,13 +67,20 @@ internal sealed class RouteReview
     /// <summary>Returns true if the case has a route, such as "bridge.upgrade".</summary>
     public bool Contains(string route) => _names.Contains(route);
 
+    /// <summary>Returns the budget of an attack. A default says nothing about real attackers, so it is infinite.
+    /// </summary>
+    private static double? FindBudget(IWiredInstance attack, double severity) =>
+        attack.FindValue(Budget) is not null && !attack.IsStated(Budget)
+            ? double.PositiveInfinity
+            : attack.FindValue(Budget) * severity;
+
     private static Finding Describe(AttackRoute route, double? budget)
     {
         var code = route.IsEconomic ? FindingCode.RouteProfitable : FindingCode.RouteNotLimited;
         var finding = new Finding(code, FindingSeverity.Error).With("takes", route.Takes);
         return route.IsEconomic
             ? finding.With("maxTakes", route.MaxTakes).With("cost", route.Cost).With("capital", route.Capital)
-                .With("budget", budget)
+                .With("budget", budget).With("lacksBudget", budget is double.PositiveInfinity ? 1 : null)
             : finding.With("rate", route.AnnualRate);
     }
 }

@@ -58,6 +58,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>The worst value over time that is measured in place of the port's usual value, or null.</summary>
     internal PortPeak? Extreme { get; init; }
 
+    /// <summary>True if the measure includes the loss that <see cref="FreeCredit"/> finds.</summary>
+    internal bool CountsFreeCredit { get; init; }
+
     /// <summary>The horizons of which the worst counts, or null to read the measure at the end only.</summary>
     internal WorstHorizon? WorstHorizon { get; init; }
 

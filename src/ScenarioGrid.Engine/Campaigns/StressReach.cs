@@ -3,7 +3,7 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The instances from which a shock or an attack can take funds.</summary>
-internal static class StressReach
+public static class StressReach
 {
     /// <summary>Returns, by the name of each instance, those that have it in a slot. Attacks do not count.</summary>
     public static ILookup<string, InstanceSpec> FindUsers(IEnumerable<InstanceSpec> system) => system
@@ -28,6 +28,16 @@ internal static class StressReach
         }
 
         return victims;
+    }
+
+    /// <summary>Returns the instance at a position, and all that it uses, however indirectly.</summary>
+    /// <param name="system">All instances, with resolved slots.</param>
+    /// <param name="user">The position.</param>
+    public static List<InstanceSpec> FindSources(IReadOnlyList<InstanceSpec> system, int user)
+    {
+        var byName = system.ToLookup(spec => spec.Name, StringComparer.Ordinal);
+        var names = Graph.Reach([system[user].Name], name => byName[name].SelectMany(ListUsed));
+        return [.. system.Where(spec => names.Contains(spec.Name))];
     }
 
     /// <summary>Returns the names of the instances in the slots of another.</summary>

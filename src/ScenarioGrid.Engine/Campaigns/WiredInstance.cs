@@ -21,6 +21,8 @@ internal sealed class WiredInstance(
     public object Parameters => _parameters ??= Kind.CreateParameters(
         [.. Kind.Parameters.Zip(spec.Values, (parameter, value) => _varied.GetValueOrDefault(parameter.Name, value))]);
 
+    public double Downtime { get; set; }
+
     private InstanceSpec Spec => spec;
 
     /// <summary>Returns the views of instances whose slot references are resolved, by name.</summary>

@@ -41,6 +41,7 @@ public static class CaseSimulator
             KeepsPathValues = request.KeepsPathValues || request.OmitsEstimates,
             OmitsEstimates = request.OmitsEstimates,
             Probed = probed,
+            LaterMoves = request.Continuation is { IsControl: false } later ? later.Moves : null,
         };
     }
 

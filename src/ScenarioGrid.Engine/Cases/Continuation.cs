@@ -30,6 +30,9 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <summary>The time in seconds until which markets keep moving, if that is later than the horizon.</summary>
     public double EndOfConditions { get; init; }
 
+    /// <summary>The markets that move for longer still, or null.</summary>
+    public LaterMoves? Moves { get; init; }
+
     /// <summary>True to cover a long wait with many more ticks, which only a few paths can afford.</summary>
     public bool HasFineTicks { get; init; }
 

@@ -62,6 +62,14 @@ public static class WorstValues
     /// <param name="settings">Their values, which determine the port that each measure reads.</param>
     internal static Campaign Apply(Campaign campaign, CaseRequest request, Axis[] axes, double[] settings)
     {
+        if (request.MeasuresPeaks || campaign.Measures.Any(measure => measure.CountsFreeCredit))
+        {
+            var counts = !request.OmitsFreeCredit && !request.Overrides.Any(input => IsTactic(campaign, input));
+            var terms = campaign.Limits.SelectMany(campaign.GetTerms).Where(_ => counts).ToHashSet();
+            var marked = campaign.Measures.Select((own, at) => own with { CountsFreeCredit = terms.Contains(at) });
+            campaign = campaign with { Measures = [.. marked] };
+        }
+
         if (request is { MeasuresPeaks: false, ObservedBalance: null })
         {
             return campaign;
@@ -102,6 +110,14 @@ public static class WorstValues
         var request = new CaseRequest(settings, campaign.Paths) { MeasuresPeaks = true };
         return Apply(campaign, request, [.. campaign.Sweep.Axes], settings);
     }
+
+    /// <summary>Returns true if an override sets a tactic of an attack.</summary>
+    /// <remarks>The attack may then pass over a gap that it covers as stated, which is where free credit counts.
+    /// </remarks>
+    private static bool IsTactic(Campaign campaign, InputOverride input) => campaign.Instances
+        .Where(attack => attack.Kind.IsAttack && attack.Name == input.Owner)
+        .Any(attack => input.Name == WellKnownNames.Onset
+            || attack.Kind.Parameters.Any(known => known.Name == input.Name && known.Role == ParameterRole.Tactic));
 
     /// <summary>Returns the value of a balance before the first tick, 0 for a loss or a total, or else NaN.</summary>
     private static double GetInitialValue(Campaign campaign, MeasureSpec measure, double[] settings)

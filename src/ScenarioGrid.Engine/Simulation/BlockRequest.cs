@@ -34,6 +34,10 @@ public sealed record BlockRequest(int[] Measures)
     /// <summary>True to fill forced sales without price impact.</summary>
     public bool OmitsFeedback { get; init; }
 
+    /// <summary>True to count free credit, and to append the columns of each <see cref="Cases.CreditReport"/>.
+    /// </summary>
+    public bool ReportsCredit { get; init; }
+
     /// <summary>True to add a service level monitor, whose measures follow those of the campaign.</summary>
     public bool MonitorsService { get; init; }
 

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -16,16 +17,18 @@ internal sealed class CalmPeriod : Shock
     private const double Multiple = 0.01;
 
     /// <summary>Returns the shocks of a case with the campaign's calm period, if it has one.</summary>
-    public static IEnumerable<ShockSchedule.Entry> AddTo(IEnumerable<ShockSchedule.Entry> shocks, Campaign campaign)
+    public static IEnumerable<ShockSchedule.Entry> AddTo(
+        IEnumerable<ShockSchedule.Entry> shocks, Campaign campaign, LaterMoves? moves)
     {
         if (campaign.CalmFrom is not { } start)
         {
             return shocks;
         }
 
-        var timing = new EffectiveStress(start, Severity: 1, Scale: 1, Jitters: []);
+        EffectiveStress GetTiming(string market) =>
+            new(moves?.Instances.Contains(market) == true ? moves.End : start, Severity: 1, Scale: 1, Jitters: []);
         var calm = campaign.Instances.Where(IsRandomMarket)
-            .Select(market => new ShockSchedule.Entry(new CalmPeriod(), market.Name, CalmInput, timing, []));
+            .Select(spec => new ShockSchedule.Entry(new CalmPeriod(), spec.Name, CalmInput, GetTiming(spec.Name), []));
         var scheduled = shocks.Select(shock => shock with
         {
             End = shock.StressInput == WhipsawInput ? start : shock.End,

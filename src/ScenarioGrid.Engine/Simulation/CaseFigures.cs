@@ -1,17 +1,19 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The exact figures of one case, as the campaign's measures and limits name them.</summary>
 /// <param name="plan">The plan of the campaign.</param>
 /// <param name="settings">The settings of the case.</param>
-public sealed class CaseFigures(ScenarioPlan plan, double[] settings)
+/// <param name="stress">The stressed state in which routes are priced, or null for the start.</param>
+public sealed class CaseFigures(ScenarioPlan plan, double[] settings, StressedState? stress = null)
 {
     /// <summary>The stored size of a figure that is unknown or that nothing bounds.</summary>
     private const double Unbounded = 1e30;
 
     /// <summary>The figures and routes of all instances.</summary>
-    public ExactAnalysis Analysis { get; } = new(plan, settings);
+    public ExactAnalysis Analysis { get; } = new(plan, settings, stress);
 
     /// <summary>True if the case meets the constraints between parameters. Otherwise it has no figures.</summary>
     public bool IsValid => !plan.Campaign.Instances
@@ -26,11 +28,16 @@ public sealed class CaseFigures(ScenarioPlan plan, double[] settings)
     }
 
     /// <summary>Returns true if a limit bounds a figure of an instance from above, alone or in a sum.</summary>
+    /// <remarks>No other test sees a stressed figure, so under stress the limits must also hold.</remarks>
     public bool IsLimited(string instance, string figure)
     {
-        var bounded = plan.Campaign.Limits.SelectMany(limit =>
-            plan.Campaign.Measures[limit.Measure].FigureTerms.Where(term => limit.AdverseSign * term.Factor > 0));
-        return bounded.Any(term => term.Figure == figure && GetOwner(term) == instance);
+        var measures = plan.Campaign.Measures;
+        bool Bounds(LimitSpec limit) => measures[limit.Measure].FigureTerms
+            .Any(term => limit.AdverseSign * term.Factor > 0 && term.Figure == figure && GetOwner(term) == instance);
+        bool Holds(LimitSpec limit) => limit.Evaluate(
+            Estimate.Exact(measures[limit.Measure].Offset + Sum(measures[limit.Measure]), 1)).Verdict == Verdict.Pass;
+        var limits = plan.Campaign.Limits.Where(Bounds).ToList();
+        return limits.Count > 0 && (stress is null || limits.TrueForAll(Holds));
     }
 
     /// <summary>Returns the finite total of the figures within a measure. An unknown one breaches a limit.</summary>

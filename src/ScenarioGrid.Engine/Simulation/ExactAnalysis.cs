@@ -12,7 +12,7 @@ public sealed class ExactAnalysis
 
     /// <summary>Analyses instances at their own values. A slot that names any other instance counts as empty.</summary>
     public ExactAnalysis(params IReadOnlyList<InstanceSpec> instances)
-        : this(instances, correlations: [])
+        : this(instances, correlations: [], stress: null)
     {
     }
 
@@ -22,13 +22,24 @@ public sealed class ExactAnalysis
     /// The settings of a cell, which those of a stress case may follow. Without any, the scenario applies as written.
     /// </param>
     public ExactAnalysis(ScenarioPlan plan, double[] settings)
-        : this(Configure(plan, settings), plan.GetCorrelations(settings))
+        : this(plan, settings, stress: null)
     {
     }
 
-    private ExactAnalysis(IReadOnlyList<InstanceSpec> instances, CorrelationSpec[] correlations)
+    /// <summary>Analyses a case in a stressed state, or at its start if that is null.</summary>
+    internal ExactAnalysis(ScenarioPlan plan, double[] settings, StressedState? stress)
+        : this(Configure(plan, settings), plan.GetCorrelations(settings), stress)
     {
-        _views = WiredInstance.Connect(instances, system => InitialState.Start(system, correlations));
+    }
+
+    private ExactAnalysis(IReadOnlyList<InstanceSpec> instances, CorrelationSpec[] correlations, StressedState? stress)
+    {
+        _views = WiredInstance.Connect(instances, system => InitialState.Start(system, correlations, stress: stress));
+        foreach (var (name, view) in _views)
+        {
+            view.Downtime = stress?.GetDowntime(name) ?? 0;
+        }
+
         Instances = [.. instances.Select(instance => _views[instance.Name])];
     }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -55,7 +56,8 @@ internal sealed class RequestedBlock : IBlockSimulation
         var values = CreateColumns(_plan.Campaign.Measures.Count);
         _block.Read(values, first: 0, _plan.Campaign.Paths);
         var columns = _request.Measures.Select(measure => values[measure]).Concat(_series.SelectMany(points => points));
-        return new CellResult(Cell: 0, [], Error: null) { PathValues = [.. columns] };
+        var credit = _request.ReportsCredit ? CreditReport.Write(_block.All, _plan.Campaign.Paths) : [];
+        return new CellResult(Cell: 0, [], Error: null) { PathValues = [.. columns, .. credit] };
     }
 
     private ScenarioBlock StartCase(ScenarioPlan plan, Instance[] instances)

@@ -106,6 +106,11 @@ public static class ScenarioFactory
             new ObservedMarkets(plan, settings, instances).Inform(observer);
         }
 
+        if (plan.CountsFreeCredit)
+        {
+            new CreditSetup(plan, settings).Enable(instances);
+        }
+
         var wiring = plan.WiringVariants.GetWiring(settings);
         foreach (var (index, instance) in instances.Index())
         {

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -142,6 +143,13 @@ public sealed class ScenarioPlan
     /// <summary>The block whose values are the result of the only cell, or null to compute statistics.</summary>
     internal BlockRequest? Block { get; init; }
 
+    /// <summary>The markets that keep moving after <see cref="Campaign.CalmFrom"/>, or null.</summary>
+    internal LaterMoves? LaterMoves { get; init; }
+
+    /// <summary>True if lenders and exchanges add their <see cref="FreeCredit"/> to their peak bad debt.</summary>
+    internal bool CountsFreeCredit =>
+        Block is { ReportsCredit: true } || Campaign.Measures.Any(measure => measure.CountsFreeCredit);
+
     /// <summary>For each measure, true if an objective or a limit depends on it.</summary>
     internal bool[] IsUsedByCriteria { get; }
 
@@ -275,7 +283,7 @@ public sealed class ScenarioPlan
         var times = GetSchedule(settings);
         var shocks = Campaign.Shocks.SelectMany(
             s => s.Targets, (s, target) => CreateShockEntry(s, target, times.Of(s.Name), settings));
-        return [.. CalmPeriod.AddTo(shocks, Campaign)];
+        return [.. CalmPeriod.AddTo(shocks, Campaign, LaterMoves)];
     }
 
     /// <summary>Returns the shocks of a cell without those of severity 0, such as those of other named cases.</summary>
@@ -292,7 +300,7 @@ public sealed class ScenarioPlan
 
         var shocks = occurring.SelectMany(
             s => s.Spec.Targets, (s, target) => CreateShockEntry(s.Spec, target, s.Timing, settings));
-        return [.. CalmPeriod.AddTo(shocks, Campaign)];
+        return [.. CalmPeriod.AddTo(shocks, Campaign, LaterMoves)];
     }
 
     /// <summary>Returns the stress schedule of a cell.</summary>

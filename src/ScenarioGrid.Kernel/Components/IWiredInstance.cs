@@ -12,6 +12,9 @@ public interface IWiredInstance
     /// <summary>The kind's parameter record in this configuration, or a plain object if the kind has none.</summary>
     object Parameters { get; }
 
+    /// <summary>The seconds for which shocks stop the instance, if routes are priced under stress, or else 0.</summary>
+    double Downtime => 0;
+
     /// <summary>Returns the value of a parameter in base units, or null if the kind has no such parameter.</summary>
     double? FindValue(string parameter);
 

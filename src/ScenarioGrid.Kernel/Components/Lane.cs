@@ -298,7 +298,8 @@ public abstract class Lane
     /// </summary>
     public static Lane<Number> Factor(int rows = 1) => new(LaneKind.Factor, 0, rows, null, null, Aggregation.None);
 
-    private void DeferRows(Func<int> count)
+    /// <summary>Lets a function count the rows when the lane is next attached to memory.</summary>
+    internal void DeferRows(Func<int> count)
     {
         Change(_traits.Value with { Rows = 0 });
         _owner = count;

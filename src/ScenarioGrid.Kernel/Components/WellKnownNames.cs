@@ -32,6 +32,9 @@ public static class WellKnownNames
         /// <summary>Bad debt that attacks cause at a lender.</summary>
         public const string AttackBadDebt = "attackBadDebt";
 
+        /// <summary>Collateral that attackers pledge to a lender.</summary>
+        public const string AttackCollateral = "attackCollateral";
+
         /// <summary>Bad debt at the end of a run.</summary>
         public const string BadDebt = "badDebt";
 
@@ -53,6 +56,9 @@ public static class WellKnownNames
         /// <summary>Largest amount of money that an attacker has committed at one time.</summary>
         public const string Capital = "capital";
 
+        /// <summary>The record of <see cref="FreeCredit"/>, which every lender and exchange needs.</summary>
+        public const string CreditRecord = "creditRecord";
+
         /// <summary>Time with degraded service.</summary>
         public const string DegradedTime = "degradedTime";
 
@@ -62,11 +68,17 @@ public static class WellKnownNames
         /// <summary>Claims of lenders on the block space of a chain.</summary>
         public const string GasClaim = "gasClaim";
 
+        /// <summary>Switch with which a shock stops an instance.</summary>
+        public const string Halted = "halted";
+
         /// <summary>Indicator that an instance is operating.</summary>
         public const string IsUp = "isUp";
 
         /// <summary>Service level of the whole system.</summary>
         public const string Level = "level";
+
+        /// <summary>Multiplier that shocks apply to a venue's liquidity.</summary>
+        public const string LiquidityMultiple = "liquidityMultiple";
 
         /// <summary>Part of a tick's change of a market's log price that happened in a single instant.</summary>
         public const string LogJump = "logJump";
@@ -109,6 +121,9 @@ public static class WellKnownNames
 
         /// <summary>Claims of sellers on the depth of a venue.</summary>
         public const string SellClaim = "sellClaim";
+
+        /// <summary>Number of staged attacks that borrow from a lender whenever that pays.</summary>
+        public const string StagedBorrowers = "stagedBorrowers";
 
         /// <summary>Indicator that a pause lasts beyond the horizon.</summary>
         public const string StillPaused = "stillPaused";

@@ -130,6 +130,9 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
     /// <summary>Gas cost of the attacker's transactions.</summary>
     public GasCost GasCost { get; } = new();
 
+    /// <summary>1 if the attack is active in the next tick, so that the lender's free credit is left to it.</summary>
+    public Lane<Count> Borrows { get; } = Lane.Push<Count>("lending.stagedBorrowers?");
+
     /// <summary>Index of the tick of the first purchase order, or -1 before it.</summary>
     public Lane<Count> FirstOrderTick { get; } = Lane.State<Count>(-1);
 
@@ -200,6 +203,7 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         _horizon = tick.Horizon;
         Funds[i] = p.Budget;
         Cash[i] = p.Budget;
+        Borrows[i] = IsActive(tick.Start) ? 1 : 0;
     }
 
     protected override void Step(in Tick tick, int i)
@@ -211,9 +215,12 @@ public sealed class StalePriceBorrow(StalePriceBorrow.Parameters p) : Attack
         }
     }
 
+    private bool IsActive(double time) => time >= Onset && time < Onset + p.For;
+
     private void Act(in Tick tick, int i)
     {
-        var isActive = tick.Start >= Onset && tick.Start < Onset + p.For;
+        var isActive = IsActive(tick.Start);
+        Borrows[i] = IsActive(tick.End) ? 1 : 0;
         Settle(i);
         var collateralCapacity = Borrow(i, isActive);
         Purchase(tick, i, isActive, collateralCapacity);

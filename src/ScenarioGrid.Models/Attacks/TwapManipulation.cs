@@ -298,6 +298,15 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     /// <summary>Profit that the perpetuals exchange pays on the position.</summary>
     public Lane<Usd> PositionGain { get; } = Lane.Push<Usd>("perpetuals.attackGain");
 
+    /// <summary>1 while the push affects the oracle, so that the lender's free credit is left to the attack.</summary>
+    public Lane<Count> MispricesLoans { get; } = Lane.Push<Count>("lending.stagedManipulators?");
+
+    /// <summary>The same signal to the perpetuals exchange.</summary>
+    public Lane<Count> MispricesPositions { get; } = Lane.Push<Count>("perpetuals.stagedManipulators?");
+
+    /// <summary>Time until which the latest push affects the oracle.</summary>
+    public Lane<Second> MispricesUntil { get; } = Lane.State<Second>();
+
     /// <summary>Size of the perpetual position in tokens.</summary>
     public Lane<Token> Position { get; } = Lane.State<Token>();
 
@@ -539,6 +548,10 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
         Cost[i] += SpotManipulation.TradingLoss[i] * SpotManipulation.VenueScale[i];
         var isUnwound = !hold.IsActive & SpotManipulation.IsUnwound(i, price);
         TargetFeed.PushedVenues[i] = Vec.Where(!isUnwound, venues);
+        var isPushing = Attempted[i] & (ManipulationRounds.IsActive(i) | !isUnwound);
+        MispricesUntil[i] = Vec.Select(isPushing, tick.End + OracleMemory(i), MispricesUntil[i]);
+        MispricesLoans[i] = (MispricesUntil[i] >= tick.End).ToIndicator();
+        MispricesPositions[i] = MispricesLoans[i];
 
         var ticksAfterPayoff = ManipulationRounds.TicksAfterPayoff(tick, i);
         var isVisible = ManipulationRounds.IsActive(i) & (ticksAfterPayoff <= 1);

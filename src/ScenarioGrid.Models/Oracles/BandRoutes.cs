@@ -84,7 +84,9 @@ internal static class BandRoutes
         }
 
         string[] path = [.. readers, oracle.Name];
-        var sources = oracle.GetTargets("sources");
+        var sources = oracle.Parameters is CompositeOracle.Parameters composite
+            ? PushedReaders.ListLiveSources(oracle, composite)
+            : [];
         switch (oracle.Parameters)
         {
             case PushFeed.Parameters feed:

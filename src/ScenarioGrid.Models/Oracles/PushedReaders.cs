@@ -67,6 +67,20 @@ internal static class PushedReaders
         return found;
     }
 
+    /// <summary>Returns the sources of a composite oracle that no shock stops for long enough to freeze them.</summary>
+    public static List<IWiredInstance> ListLiveSources(IWiredInstance oracle, CompositeOracle.Parameters composite)
+    {
+        bool Freezes(IWiredInstance source)
+        {
+            // A feed's price can already be as old as its heartbeat when it stops.
+            var chains = source.GetTargets(WellKnownNames.Slots.Chain);
+            var downtime = source.Downtime + chains.Sum(chain => chain.Downtime);
+            return downtime > 0 && downtime + (source.FindValue("heartbeat") ?? 0) > composite.FreezeAge;
+        }
+
+        return [.. oracle.GetTargets("sources").Where(source => !Freezes(source))];
+    }
+
     /// <summary>Returns the share of a push that an oracle follows. Any but a composite passes on all of it.</summary>
     private static double GetPassThrough(IWiredInstance pushed, IWiredInstance follower)
     {
@@ -75,13 +89,23 @@ internal static class PushedReaders
             return 1;
         }
 
-        var sources = follower.GetTargets("sources");
+        var sources = ListLiveSources(follower, composite);
+        if (!sources.Contains(pushed))
+        {
+            return 0;
+        }
+
         if (composite.Rule != CompositeOracle.Rule.Median)
         {
             // A feed that is slower than the composite allows leaves the price to the next source every day.
             bool IsOftenStale(IWiredInstance source) =>
                 source.Parameters is PushFeed.Parameters feed && feed.Heartbeat > composite.FreezeAge;
             return sources.TakeWhile(source => source != pushed).All(IsOftenStale) ? 1 : 0;
+        }
+
+        if (sources.Count < Math.Min(composite.MinSources, follower.GetTargets("sources").Count))
+        {
+            return 0;
         }
 
         // The median of an even number of sources is the mean of the middle two.

@@ -87,6 +87,9 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
 
     private LabelledFinding? DescribeCheck(Finding finding) => finding.Code switch
     {
+        FindingCode.HorizonTooShort when finding.Figures.ContainsKey("stuckUntil") => new(
+            Open, "Loans cannot be liquidated when the scenario ends, and prices move on", Quote(finding, "value"),
+            AdviseHorizon(finding)),
         FindingCode.HorizonTooShort => new(
             Open, "The scenario ends before the losses do", Quote(finding, "value"), AdviseHorizon(finding)),
         FindingCode.RuleOutlastsHorizon => new(
@@ -124,6 +127,11 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         FindingCode.PeakExceedsLimit => new(
             Open, "A limit holds at the end, but not at the peak of the loss", Quote(finding, "peak"),
             "Choose safer settings, or accept the peak with a higher limit."),
+        FindingCode.FreeCredit =>
+            FreeCreditText.Describe(finding, finding.Missing is null ? Quote(finding, "peak") : ""),
+        FindingCode.PortMissing => new(
+            Open, $"A check needs the port {finding.Subject}, which the plug-in lacks",
+            Advice: "Add it as \"Adding a component\" in the manual describes under \"Risks\"."),
         FindingCode.HoldsOnlyWhile => DescribeCondition(finding),
         FindingCode.RouteNotLimited or FindingCode.RouteProfitable =>
             FromNote(Open, RouteText.Summarise(data, finding), RouteText.Describe(data, finding)),

@@ -16,11 +16,12 @@ internal static class RouteText
         var problem = finding.Code switch
         {
             FindingCode.RouteNotLimited => ", and no limit accepts that",
+            _ when finding.Figures.ContainsKey("lacksBudget") => ", and no stated budget rules that out",
             _ => finding.Figures.ContainsKey("cost") ? " at a profit" : " at an unknown cost",
         };
         var names = finding.Subject!.Split('.', 2);
         var theft = $"A thief can take {DescribeAmount(finding)} through {names[0]} ({names[1]})";
-        return Figures.Compact(theft + problem + DescribeInputs(data, finding));
+        return Figures.Compact(theft + problem + DescribeInputs(data, finding) + DescribeState(finding));
     }
 
     /// <summary>Returns the amount, the rate or the cost, and the remedy.</summary>
@@ -45,9 +46,12 @@ internal static class RouteText
         }
 
         var text = $"In {data.NameCell(finding.Cell!.Value)}, the route {Prose.Quote(names[1])} of {names[0]} takes "
-            + $"{DescribeAmount(finding)}{place}{inputs}. {reason}";
+            + $"{DescribeAmount(finding)}{place}{inputs}{DescribeState(finding)}. {reason}";
         return new Note(text, remedy);
     }
+
+    private static string DescribeState(Finding finding) =>
+        finding.Figures.ContainsKey("isStressed") ? " once the shocks have struck" : "";
 
     private static string DescribeAmount(Finding finding) =>
         (finding.GetFigure("takes"), finding.GetFigure("maxTakes")) switch
@@ -76,6 +80,12 @@ internal static class RouteText
     private static (string Reason, string Remedy) DescribeCost(Finding finding)
     {
         const string Stage = "Stage its attack under \"stress\", with the budget that the system must withstand.";
+        if (finding.Figures.ContainsKey("lacksBudget") && finding.GetFigure("capital") is { } needed)
+        {
+            return ($"It needs {Figures.FormatDollars(needed)}, and its attack has only the default budget.",
+                $"State the attack's budget. One below {Figures.FormatDollars(needed)} closes the route.");
+        }
+
         if (finding.GetFigure("cost") is not { } cost)
         {
             return ("Its cost is unknown.", Stage);

@@ -197,7 +197,8 @@ internal sealed class LimitReader(ReportData data)
             {
                 _ when finding.Subject != text => null,
                 FindingCode.HorizonTooShort => Create(Get("value"), ReadingSource.AfterHorizon, finding.Parent),
-                FindingCode.PeakExceedsLimit => Create(Get("peak"), ReadingSource.Peak, finding.Parent),
+                FindingCode.PeakExceedsLimit or FindingCode.FreeCredit =>
+                    Create(Get("peak"), ReadingSource.Peak, finding.Parent),
                 FindingCode.TimeStepChangesVerdict => Create(Get("fineValue"), ReadingSource.TimeStep, finding.Parent),
                 _ => null,
             };

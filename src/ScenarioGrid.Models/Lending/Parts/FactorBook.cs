@@ -113,6 +113,34 @@ internal sealed class FactorBook
         .Where(leg => leg.Factor == factor && leg.Collateral > 0)
         .Aggregate(0.0, (max, leg) => Math.Max(max, leg.BorrowLimit / leg.Collateral));
 
+    /// <summary>Lists the loans against a collateral in any mode, best first, with the terms of each pledge.</summary>
+    public List<(Holding Terms, LoanOffer Offer)> ListBestOffers(int collateral)
+    {
+        var own = OnOwnTerms(collateral);
+        var inModes =
+            from mode in Reserves.Configured.GetOpenModes(collateral)
+            where mode.Name != BookReserves.OwnTerms && BookReserves.GetDebtRoom(mode) > 0
+            let terms = own with { Threshold = mode.Threshold, Bonus = mode.Bonus }
+            from offer in ListOffers(terms, mode)
+            select (Terms: terms, Offer: offer);
+        var all = ListOffers(own, mode: null).Select(offer => (Terms: own, Offer: offer)).Concat(inModes);
+
+        // A loan that follows the price of its collateral gains nothing from a wrong price, so it comes last.
+        var ranked = all.OrderBy(loan => GetFactor(loan.Offer.Asset) == GetFactor(collateral))
+            .ThenByDescending(loan => loan.Offer.LoanToValue)
+            .ThenByDescending(loan => Sum.Assets[loan.Offer.Asset].Borrowed);
+        var best = new List<(Holding Terms, LoanOffer Offer)>();
+        foreach (var loan in ranked)
+        {
+            if (!best.Exists(better => better.Offer.Asset == loan.Offer.Asset && better.Offer.CappedMode is null))
+            {
+                best.Add(loan);
+            }
+        }
+
+        return best;
+    }
+
     private static AssetLeg AddAssetLegs(int asset, IEnumerable<AssetLeg> legs) => legs.Aggregate(
         new AssetLeg(asset, 0, 0),
         (sum, leg) => new(asset, sum.Supplied + leg.Supplied, sum.Borrowed + leg.Borrowed)
@@ -196,29 +224,8 @@ internal sealed class FactorBook
     /// <summary>Adds the line of attackers, who can open an account in every mode.</summary>
     private CreditLine AddAttackLine(List<BookRow> rows)
     {
-        var own = OnOwnTerms(AttackAsset);
-        var inModes =
-            from mode in Reserves.Configured.GetOpenModes(AttackAsset)
-            where mode.Name != BookReserves.OwnTerms && BookReserves.GetDebtRoom(mode) > 0
-            let terms = own with { Threshold = mode.Threshold, Bonus = mode.Bonus }
-            from offer in ListOffers(terms, mode)
-            select (Terms: terms, Offer: offer);
-        var all = ListOffers(own, mode: null).Select(offer => (Terms: own, Offer: offer)).Concat(inModes);
-
-        // A loan that follows the price of its collateral gains nothing from a wrong price, so it comes last.
-        var ranked = all.OrderBy(loan => GetFactor(loan.Offer.Asset) == GetFactor(AttackAsset))
-            .ThenByDescending(loan => loan.Offer.LoanToValue)
-            .ThenByDescending(loan => Sum.Assets[loan.Offer.Asset].Borrowed);
-        var best = new List<(Holding Terms, LoanOffer Offer)>();
-        foreach (var loan in ranked)
-        {
-            if (!best.Exists(better => better.Offer.Asset == loan.Offer.Asset && better.Offer.CappedMode is null))
-            {
-                best.Add(loan);
-            }
-        }
-
-        var highest = best.Count > 0 ? best.MaxBy(loan => loan.Offer.LoanToValue).Terms : own;
+        var best = ListBestOffers(AttackAsset);
+        var highest = best.Count > 0 ? best.MaxBy(loan => loan.Offer.LoanToValue).Terms : OnOwnTerms(AttackAsset);
         return AddLine(rows, highest, [.. best.Select(loan => loan.Offer)]);
     }
 

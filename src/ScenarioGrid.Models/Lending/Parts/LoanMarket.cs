@@ -3,7 +3,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
 /// <summary>The pool, interest, losses and measures that lenders share, whatever their number of assets.</summary>
 /// <param name="p">Parameters.</param>
 /// <param name="rules">The protocol's rules.</param>
-public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
+/// <param name="oracleSlots">The slot of each price factor's oracle.</param>
+public abstract class LoanMarket(Loans.Parameters p, LoanRules rules, IReadOnlyList<string> oracleSlots) : Part
 {
     /// <summary>Time without a liquidation that ends a cascade, in seconds (assumed).</summary>
     private const double CascadeGap = 600;
@@ -18,6 +19,8 @@ public abstract class LoanMarket(Loans.Parameters p, LoanRules rules) : Part
     public Caps Caps { get; } = new(p.Caps);
 
     public CollateralMeasures CollateralMeasures { get; } = new(rules.Threshold);
+
+    public FreeCredit FreeCredit { get; } = new(oracleSlots);
 
     /// <summary>
     /// Switch with which a guardian stops new supply and new loans. Liquidations, repayments and withdrawals continue.

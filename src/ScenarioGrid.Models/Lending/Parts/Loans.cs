@@ -36,7 +36,7 @@ namespace ScenarioGrid.Models.Lending.Parts;
     + "buy it without price impact. Maker and Liquity value their own coin at one dollar, so there it changes only "
     + "keepers' costs. Without it, the debt is in dollars.")]
 [SkipLocalsInit]
-public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules)
+public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules, ["oracle"])
 {
     /// <summary>First random draw number that is free for the protocol's use.</summary>
     public const int FirstProtocolDraw = 1000;
@@ -58,6 +58,9 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
     private Mask _hasLateBorrowers;
 
     private BorrowerRace _race;
+
+    /// <summary>True if free credit counts, and no limit accepts the failure of the collateral.</summary>
+    private bool _countsCredit;
 
     public sealed record Parameters : PartParameters
     {
@@ -191,6 +194,11 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         BorrowLimit[i] = GetOfferedLtv(i) / (1 + LoanFee[i]);
         CapitalEfficiency[i] = BorrowLimit[i];
         Caps.Publish(TotalCollateral(i), InitialPrice[i], LendableToAttackers(i) * DebtUnitPrice(i), i);
+        if (FreeCredit.Scope is { } scope)
+        {
+            _countsCredit = _p.Pair is not { } book || !scope.AcceptedAssets.Contains(book.Collateral.Name);
+            FreeCredit.Start(oracle: 0, InitialPrice[i], i);
+        }
     }
 
     /// <summary>Applies these rules to the initial borrowers of another configuration.</summary>
@@ -619,9 +627,15 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         CollateralMeasures.PublishValue(TotalCollateral(i) * marketPrice, Debt[i], i);
         CollateralMeasures.PublishMispricing(OraclePrice[i], purchasePrice, BorrowLimit[i], i);
         PublishLosses(tick, debt, i);
-        LoanPool.Waterfall.RecordPeak((Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice, i);
+        var openLoss = (Shortfall(marketPrice / debtUnitPrice, i) + inventoryLoss) * debtUnitPrice;
+        LoanPool.Waterfall.RecordPeak(openLoss, i);
         Caps.Publish(TotalCollateral(i), InitialPrice[i], LendableToAttackers(i) * DebtUnitPrice(i), i);
         ApplyFreeze(remainingLoanToValue: 0, i);
+        if (_countsCredit)
+        {
+            CountFreeCredit(tick, openLoss, i);
+        }
+
         if (tick.IsLast)
         {
             MarkToMarket(inventoryLoss, i);
@@ -633,6 +647,19 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         {
             LoanPool.PublishPeaks(debtUnitPrice, marketPrice / InitialPrice[i], i);
         }
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private void CountFreeCredit(in Tick tick, Vec openLoss, int i)
+    {
+        var waterfall = LoanPool.Waterfall;
+        var price = (Oracle: OraclePrice[i], Market: MarketPrice(i));
+        var lendable = Vec.Min(Caps.Lendable[i], Caps.SupplyRoom[i] * price.Oracle * BorrowLimit[i]);
+        var loss = FreeCredit.CountLoans(tick, price, (BorrowLimit[i], lendable), waterfall.BadDebt[i] + openLoss, i);
+        waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], loss);
+
+        var isUnprofitable = price.Oracle > price.Market * (1 + _rules.PenaltyPerDebt);
+        FreeCredit.RecordStuck(tick, isUnprofitable | !(IsOpen(i) & Liquidators.Sales.IsUp[i]), i);
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Parts.Credit;
 
 namespace ScenarioGrid.Models.Lending.Parts;
@@ -59,6 +60,9 @@ internal sealed class MultiAssetLoans : LoanMarket
     /// <summary>The rows that wait for their owners or for keepers, by ascending health factor.</summary>
     private readonly RowQueue _queue;
 
+    /// <summary>The free credit, or null if it does not count.</summary>
+    private MispricedLoans? _mispriced;
+
     /// <summary>Creates the loans of a book.</summary>
     /// <param name="p">Parameters.</param>
     /// <param name="depositors">The behaviour of depositors.</param>
@@ -68,7 +72,9 @@ internal sealed class MultiAssetLoans : LoanMarket
     public MultiAssetLoans(
         Loans.Parameters p, Depositors.Parameters depositors, LoanRules rules, FactorBook book,
         Predicate<BookRow> isDivisible)
-        : base(p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) })
+        : base(
+            p, rules with { Threshold = book.Sum.Total.Limit / Math.Max(book.Sum.Total.Collateral, 1) },
+            [.. book.Factors.Select(factor => $"{FactorPricing.OraclesKey}.{factor}")])
     {
         _p = p;
         _collateralRatios = new Vec[book.AllFactors.Count];
@@ -146,6 +152,18 @@ internal sealed class MultiAssetLoans : LoanMarket
     public Vec GetRoom(Vec cash, int i) =>
         Vec.Where(!IsLendingSuspended, Caps.GetLendable(cash, _p.Caps.BorrowCap.IsNone ? 0 : GetTotalDebt(i), i));
 
+    /// <summary>Returns the collateral that the lender as a whole still accepts, at the book's prices.</summary>
+    public Vec GetSupplyRoom(int i)
+    {
+        var pledged = Vec.Zero;
+        for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
+        {
+            pledged += PriceFactors.Balances[factor].Pledged[i];
+        }
+
+        return Caps.GetSupplyRoom(pledged, startPrice: 1, i);
+    }
+
     public void Start(in Tick tick, int i)
     {
         IsLendingSuspended = false;
@@ -161,6 +179,8 @@ internal sealed class MultiAssetLoans : LoanMarket
         UpdateBasketPrices(i);
         PublishBalances(isOpen: true, i);
         AssetReserves.Publish(i);
+        _mispriced ??= FreeCredit.Scope is { } scope ? new MispricedLoans(this, scope) : null;
+        _mispriced?.Start(i);
     }
 
     /// <summary>Returns the factors whose starting prices contradict each other.</summary>
@@ -413,7 +433,14 @@ internal sealed class MultiAssetLoans : LoanMarket
         // In the last tick, the loss rates already include the loss on the inventory.
         var openInventoryLoss = inventoryLoss * DebtBasketPrice[i];
         var shortfall = RowShortfalls.EndScan(tick.IsLast ? 0 : openInventoryLoss, i);
-        LoanPool.Waterfall.RecordPeak(shortfall + openInventoryLoss, i);
+        var waterfall = LoanPool.Waterfall;
+        waterfall.RecordPeak(shortfall + openInventoryLoss, i);
+        if (_mispriced is not null)
+        {
+            var loss = _mispriced.Count(tick, waterfall.BadDebt[i] + shortfall + openInventoryLoss, i);
+            waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], loss);
+        }
+
         AssetReserves.Publish(i);
         ApplyFreeze(Book.FrozenCapitalEfficiency, i);
         if (tick.IsLast)
@@ -459,16 +486,8 @@ internal sealed class MultiAssetLoans : LoanMarket
     }
 
     /// <summary>Returns the multiple of a row's initial collateral that the supply caps allow it to add.</summary>
-    private Vec GetMaxDeposit(BookRow row, int i)
-    {
-        var pledged = Vec.Zero;
-        for (var factor = 0; factor < PriceFactors.Balances.Count; factor++)
-        {
-            pledged += PriceFactors.Balances[factor].Pledged[i];
-        }
-
-        return AssetCaps.LimitSupply(row, Caps.GetSupplyRoom(pledged, startPrice: 1, i) / row.Total.Collateral, i);
-    }
+    private Vec GetMaxDeposit(BookRow row, int i) =>
+        AssetCaps.LimitSupply(row, GetSupplyRoom(i) / row.Total.Collateral, i);
 
     private void LetBorrowersAct(ref RowScan scan, Mask acts, int i)
     {

@@ -23,6 +23,9 @@ public sealed class ClearingHouse : Part
     private readonly FactorPrices _salePrices;
     private readonly double _responsiveShare;
 
+    /// <summary>The free credit, or null if it does not count.</summary>
+    private FalseGains? _falseGains;
+
     internal ClearingHouse(ClearingHouseParameters p, PerpetualMarket[] markets)
     {
         _p = p;
@@ -37,6 +40,7 @@ public sealed class ClearingHouse : Part
         Backstop = new BackstopVault(p.Backstop, Accounts, LossAllocation);
         MarginCalls = new MarginCalls(Accounts, p.MarginCallRatio);
         Liquidations = new Liquidations(p, Accounts, LossAllocation, Backstop, Keepers);
+        FreeCredit = new FreeCredit([.. markets.Select(market => Route.Parse(market.OraclePrice.Route!).Slots[0])]);
     }
 
     public Keepers Keepers { get; }
@@ -50,6 +54,8 @@ public sealed class ClearingHouse : Part
     public MarginCalls MarginCalls { get; }
 
     public Liquidations Liquidations { get; }
+
+    public FreeCredit FreeCredit { get; }
 
     /// <summary>Condition that other instances read.</summary>
     public Condition Condition { get; } = new();
@@ -142,6 +148,12 @@ public sealed class ClearingHouse : Part
         MarginPerNotional[i] = _book.Margin / _book.Interest.Total;
         RequiredMargin[i] = _book.RequiredMargin;
         LiquidatableAtStart[i] = _book.Liquidatable;
+        if (FreeCredit.Scope is not null)
+        {
+            var cash = _book.Margin + _p.InitialInsuranceFund + _p.Backstop.InitialBackstop;
+            _falseGains ??= new FalseGains(Accounts, FreeCredit, cash);
+            _falseGains.Start(i);
+        }
     }
 
     /// <summary>Advances a vector of paths by one tick.</summary>
@@ -211,6 +223,13 @@ public sealed class ClearingHouse : Part
         ClearOpenLosses(i);
         var (equity, openLoss) = Accounts.PublishMeasures(i);
         LossAllocation.PublishMeasures(equity, openLoss, i);
+        if (_falseGains is not null)
+        {
+            var waterfall = LossAllocation.Waterfall;
+            var peak = _falseGains.Count(tick, Condition.IsOperating[i], waterfall.BadDebt[i] + openLoss, i);
+            waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], peak);
+        }
+
         var prices = tick.IsLast ? CloseBooks(i) : Accounts.MarketPrices;
         LossAllocation.InsuranceCover.Claim(i, LossAllocation.GetTradersLoss(i));
         if (tick.IsLast || _p.Backstop.InitialBackstop > 0)

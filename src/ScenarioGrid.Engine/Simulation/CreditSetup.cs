@@ -1,0 +1,52 @@
+using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Kernel.Components;
+
+namespace ScenarioGrid.Engine.Simulation;
+
+/// <summary>The preparation of the instances of a case in which <see cref="FreeCredit"/> counts.</summary>
+/// <param name="plan">The plan of the named case.</param>
+/// <param name="settings">The settings of the case.</param>
+internal sealed class CreditSetup(ScenarioPlan plan, double[] settings)
+{
+    private IReadOnlyList<InstanceSpec> Wired => field ??= plan.WiringVariants.ResolveSubstitutes(settings);
+
+    /// <summary>Gives each lender and exchange what the campaign accepts.</summary>
+    public void Enable(Instance[] instances)
+    {
+        foreach (var (index, instance) in instances.Index())
+        {
+            FreeCredit.Find(instance.Component)?.Enable(CreateScope(index));
+        }
+    }
+
+    private CreditScope CreateScope(int owner)
+    {
+        var assets = ListLimitedFigures([Wired[owner]])
+            .Select(figure => plan.Campaign.Measures[figure.Limit.Measure].Figure?.FailedAsset).OfType<string>();
+        var oracles = StressReach.FindSources(Wired, owner).FindAll(spec => spec.Kind.Family == Family.Oracles);
+        var accepted = ListLimitedFigures(oracles).Where(figure => figure.Term.Figure == ExactFigure.PricedLoss)
+            .Select(figure => figure.Limit.Limit / figure.Term.Factor).Append(0).Max();
+        var endOfScenario = plan.Campaign.CalmFrom ?? double.PositiveInfinity;
+        return new CreditScope(assets.ToHashSet(), accepted, HasStatedBorrower(owner), endOfScenario);
+    }
+
+    /// <summary>Returns the exact figures of some instances that limits bound from above.</summary>
+    private IEnumerable<(LimitSpec Limit, FigureTerm Term)> ListLimitedFigures(List<InstanceSpec> owners) =>
+        from limit in plan.Campaign.Limits
+        from term in plan.Campaign.Measures[limit.Measure].FigureTerms
+        let owner = plan.WiringVariants.ResolveInstance(term.Owner, settings)
+        where limit.AdverseSign * term.Factor > 0 && owners.Exists(spec => spec.Name == owner)
+        select (limit, term);
+
+    /// <summary>Returns true if the campaign states all resources of each attack that borrows from a lender.</summary>
+    private bool HasStatedBorrower(int lender)
+    {
+        var inbox = new LaneAddress(lender, Wired[lender].Kind.IndexOfPort(WellKnownNames.Ports.StagedBorrowers), 0);
+        var wires = plan.WiringVariants.GetWiring(settings).Inboxes.Where(box => box.To == inbox);
+        var varied = plan.Axes.SelectMany(axis => axis.Members).Select(axis => (axis.Owner, axis.Field));
+        bool StatesResources(InstanceSpec attack) => attack.Kind.Parameters
+            .Where(parameter => parameter.Role == ParameterRole.Resource)
+            .All(known => attack.WrittenParameters.Contains(known.Name) || varied.Contains((attack.Name, known.Name)));
+        return wires.SelectMany(box => box.Wires).All(wire => StatesResources(Wired[wire.From.Instance]));
+    }
+}
