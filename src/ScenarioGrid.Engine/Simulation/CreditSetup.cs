@@ -38,14 +38,15 @@ internal sealed class CreditSetup(ScenarioPlan plan, double[] settings)
         where limit.AdverseSign * term.Factor > 0 && owners.Exists(spec => spec.Name == owner)
         select (limit, term);
 
-    /// <summary>Returns true if the campaign states all resources of each attack that borrows from a lender.</summary>
+    /// <summary>Returns true if the campaign states the resources of each attack that borrows from a lender.</summary>
+    /// <remarks>The loss that an attacker accepts does not matter, because free credit pays.</remarks>
     private bool HasStatedBorrower(int lender)
     {
         var inbox = new LaneAddress(lender, Wired[lender].Kind.IndexOfPort(WellKnownNames.Ports.StagedBorrowers), 0);
         var wires = plan.WiringVariants.GetWiring(settings).Inboxes.Where(box => box.To == inbox);
         var varied = plan.Axes.SelectMany(axis => axis.Members).Select(axis => (axis.Owner, axis.Field));
         bool StatesResources(InstanceSpec attack) => attack.Kind.Parameters
-            .Where(parameter => parameter.Role == ParameterRole.Resource)
+            .Where(known => known is { Role: ParameterRole.Resource, Name: not WellKnownNames.Parameters.MaxLoss })
             .All(known => attack.WrittenParameters.Contains(known.Name) || varied.Contains((attack.Name, known.Name)));
         return wires.SelectMany(box => box.Wires).All(wire => StatesResources(Wired[wire.From.Instance]));
     }

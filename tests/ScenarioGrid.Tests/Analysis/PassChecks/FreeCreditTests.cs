@@ -143,6 +143,7 @@ public sealed class FreeCreditTests
         var campaign = TestCampaigns.Parse("""
             version: 1
             campaign: no-pledge
+            paths: 80
             scenario:
               horizon: 1h
               instances:
@@ -176,6 +177,7 @@ public sealed class FreeCreditTests
     private static Campaign LoadExchange(string exchange, string error) => TestCampaigns.Parse($$"""
         version: 1
         campaign: false-gains
+        paths: 80
         scenario:
           horizon: 30m
           tick: 1m

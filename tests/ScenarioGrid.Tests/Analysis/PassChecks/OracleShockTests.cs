@@ -18,7 +18,7 @@ namespace ScenarioGrid.Tests.Analysis.PassChecks;
 /// </remarks>
 public sealed class OracleShockTests
 {
-    private const double Limit = 500e3;
+    private const double Limit = 250e3;
     private const string Fall = "{name: fall, at: 20m, shock: price-jump, market: token, size: -60 %, fall: 30m}";
 
     private const string Borrower = "{name: thief, at: 0s, attack: stale-price-borrow, lending: lender, venue: pool, "
@@ -119,8 +119,8 @@ public sealed class OracleShockTests
           instances:
             {{string.Join("\n    ", Systems[oracle].Others)}}
             oracle: {kind: {{oracle}}, {{Systems[oracle].Slots}}}
-            lender: {kind: cdp-lending, oracle: oracle, router: pool, debt: 1M USD, initialUtilisation: 5 %,
-                     cohorts: 2, minInitialHealthFactor: 6, ratioHigh: 10}
+            lender: {kind: cdp-lending, oracle: oracle, router: pool, debt: 200k USD, initialUtilisation: 5 %,
+                     cohorts: 2, minInitialHealthFactor: 2}
           stress: [{{stress}}]
         limits: [lender.badDebt.p50 < {{Limit}} USD]
         """);
