@@ -10,7 +10,10 @@ public partial class WiredSystemTests
 
     /// <summary>The types that only receive instances whose slots are already resolved.</summary>
     private static readonly string[] OfResolvedInstances =
-        ["InstanceLoss", "LossCoverage", "SpreadChart", "TacticSpace", "TheftSummary", "UnusedAlternatives"];
+    [
+        "FreeCreditReview", "InstanceLoss", "LossCoverage", "SpreadChart", "TacticSpace", "TheftSummary",
+        "UnusedAlternatives",
+    ];
 
     [Fact]
     public void Analyses_and_reports_ask_the_wired_system_for_the_slots_of_an_instance() => Violations.AssertNone(

@@ -125,10 +125,12 @@ public enum FindingCode
     /// <summary>
     /// A case shows a theft or bad debt that no limit covers. The value is its VaR 95. A horizon is given if the loss
     /// occurs only after the scenario. If only a listed assumption shows it, <c>assumedValue</c> replaces the value.
+    /// For a rare loss, the value is the mean of the worst share of the paths, and a ratio is given if a limit on a
+    /// percentile ignores them.
     /// </summary>
     /// <remarks>
     /// Subject: the loss. Parent: the stress case, if any. Figures: <c>value</c>, <c>assumedValue</c>, <c>horizon</c>,
-    /// <c>exposure</c>.
+    /// <c>exposure</c>, <c>tailShare</c>, <c>maxTailRatio</c>.
     /// </remarks>
     LossNotLimited,
 
@@ -486,7 +488,8 @@ public enum FindingCode
     /// <remarks>Figures: <c>tactics</c>.</remarks>
     TacticsFailed,
 
-    /// <summary>The campaign has no halt of a chain.</summary>
+    /// <summary>A chain on which a limit depends is halted in no case.</summary>
+    /// <remarks>Subject: those chains, if the campaign halts another.</remarks>
     HaltNotTested,
 
     /// <summary>The campaign has no harsher stress case.</summary>

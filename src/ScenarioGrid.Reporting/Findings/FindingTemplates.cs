@@ -268,13 +268,25 @@ internal sealed class FindingTemplates(ReportData data, RunSummary summary)
         const double NearlyAll = 0.99;
         var value = finding.GetFigure("value") ?? finding.GetFigure("assumedValue");
         var loss = Figures.Compact(FormatMean(finding.Subject, value));
+        var advice = $"Add the limit {finding.Missing}, or prevent the loss.";
+        if (finding.Figures.ContainsKey("tailShare"))
+        {
+            var ignored = finding.GetFigure("maxTailRatio") is { } ratio
+                ? $" Its limit on a percentile ignores paths whose mean is over {QuantityFormat.Number(ratio)} times "
+                    + "that limit."
+                : "";
+            return new(
+                Open, $"No limit covers a rare {NameAsInLimits(finding.Subject)} ({loss} on the worst 1% of paths)",
+                $"That is its ES 99{Place(finding)}.{ignored}", advice);
+        }
+
         var time = finding.Figures.ContainsKey("horizon") ? " after the horizon" : "";
         var condition = finding.Figures.ContainsKey("assumedValue") ? " under the listed assumptions" : "";
         var share =
             finding.GetFigure("exposure") is > 0 and var all && value >= NearlyAll * all ? ", all its funds" : "";
         return new(
             Open, $"No limit covers {NameAsInLimits(finding.Subject)} ({loss}{time}{condition}{share})",
-            $"That is its VaR 95{Place(finding)}.", $"Add the limit {finding.Missing}, or prevent the loss.");
+            $"That is its VaR 95{Place(finding)}.", advice);
     }
 
     private LabelledFinding DescribeCondition(Finding finding)
