@@ -140,14 +140,27 @@ public sealed class ConservationCheck
     private void ThrowForFirstUnbalancedPath(int instance, int row, in Tick tick, int i, int paths, Movement movement)
     {
         var owner = _instances[instance];
-        var asset = FindAssets(owner.Kind)[row - _firstAccounts[instance]].Name;
+        var asset = FindAssets(owner.Kind)[row - _firstAccounts[instance]];
+
+        // Balances of opposite signs can cancel, but their rounding errors do not.
+        var grossBalance = Vec.Zero;
+        foreach (var lane in asset.Balances.SelectMany(port => owner.Lanes[port]))
+        {
+            for (var laneRow = 0; laneRow < lane.Rows; laneRow++)
+            {
+                grossBalance += Vec.Abs(lane[laneRow, i]);
+            }
+        }
+
+        var imbalance = Vec.Abs(movement.After - movement.Before - (movement.Inflow - movement.Outflow));
+        var isBalanced = movement.IsBalanced | (imbalance < grossBalance * BalanceTolerance);
         for (var element = 0; element < Vec.Width; element++)
         {
             var path = tick.FirstPath + i * Vec.Width + element;
-            if (movement.IsBalanced.ToIndicator()[element] == 0 && path < paths)
+            if (isBalanced.ToIndicator()[element] == 0 && path < paths)
             {
                 var at = new FaultLocation(path, tick.Index, tick.Start);
-                throw new ScenarioFaultException("conservation", owner.Name, asset, at,
+                throw new ScenarioFaultException("conservation", owner.Name, asset.Name, at,
                     $"the balance changed from {movement.Before[element]:R} to {movement.After[element]:R}, "
                     + $"but the inflow was {movement.Inflow[element]:R} "
                     + $"and the outflow was {movement.Outflow[element]:R}");
