@@ -58,9 +58,6 @@ internal static class Exemptions
 
         new(StalePriceHidesNoLoss, "*.underlying *.quoteMarket", "*",
             "The campaign defines the token's price by that oracle, so the oracle's price is the one that it tests."),
-        new(StalePriceHidesNoLoss, "pool-perpetuals.oracle", "*",
-            "Positions trade at the oracle's price, so a stoppage changes what the pool really pays. Open positions "
-            + "are valued at the market price."),
 
         new(LargerFallHidesNoLoss, "balanced-portfolio.router treasury.router", "principal-token-venue",
             "The tokens that the thin pool cannot buy are valued at the market price. A sale there costs more."),

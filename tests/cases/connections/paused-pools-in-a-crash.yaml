@@ -14,8 +14,10 @@ scenario:
   stressTick: 5m
   instances:
     eth: {kind: gbm-market, spot: 2000 USD, volatility: 0 %/yr}
-    pool: {kind: constant-product-venue, market: eth, liquidity: 100M USD, turnover: 0 /yr, fee: 0 %}
-    weighted: {kind: weighted-venue, market: eth, liquidity: 100M USD, turnover: 0 /yr, fee: 0 %, weightBase: 50 %}
+    pool: {kind: constant-product-venue, market: eth, liquidity: 100M USD, turnover: 0 /yr, fee: 0 %,
+      liquiditySpeed: 0 /yr}
+    weighted: {kind: weighted-venue, market: eth, liquidity: 100M USD, turnover: 0 /yr, fee: 0 %,
+      liquiditySpeed: 0 /yr, weightBase: 50 %}
   stress:
     - {at: 10m, shock: price-jump, market: eth, size: -50 %}
     - {at: 2h, shock: pause, target: pool, for: 1d}
