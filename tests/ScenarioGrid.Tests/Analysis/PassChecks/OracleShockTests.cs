@@ -43,7 +43,8 @@ public sealed class OracleShockTests
             "eth: {kind: gbm-market, spot: 2000 USD, volatility: 20 %/yr}", "feed: {kind: push-feed, market: eth}",
             "token: {kind: peg-market, underlying: eth, spot: 2000 USD, par: 2000 USD}", Pool,
         ]),
-        ["discount-oracle"] = ("market: token", ["token: {kind: principal-token-market}", Pool]),
+        ["discount-oracle"] = ("market: token, feed: feed",
+            ["token: {kind: principal-token-market}", Pool, "feed: {kind: twap-oracle, venue: pool}"]),
     };
 
     /// <summary>The settings that make a shock large. Any other has its defaults.</summary>
