@@ -45,8 +45,8 @@ public sealed class MissingOptions
 
         foreach (var asset in _losses.Where(loss => loss.Value is Quantity.None).Select(loss => loss.Key))
         {
-            lines.Add($"Nothing bounds the loss if {asset} fails. Set a cap, or state the cash that vaults can move "
-                + "in, in the column 'reallocatable'.");
+            lines.Add($"Nothing bounds the loss if {asset} fails. Set a cap, or give the lent assets a column "
+                + "'cash'. For Morpho, also state what vaults can move in, in the column 'reallocatable'.");
         }
 
         var bounded = _losses.Where(loss => loss.Value < Quantity.None).ToList();
