@@ -63,7 +63,7 @@ internal static class InitialState
 
     /// <summary>Lets markets and venues adjust to a stress, and starts oracles and attacks at the new prices.</summary>
     /// <remarks>All other instances keep their initial amounts.</remarks>
-    private static void Undergo(ScenarioBlock block, List<StressedInput> inputs)
+    private static void Undergo(ScenarioBlock block, List<ExtremeInput> inputs)
     {
         Family GetFamily(int instance) => block.Instances[instance].Kind.Family;
         var trading = block.Steps.Where(step => GetFamily(step.Instance) is Family.Markets or Family.Venues).ToList();

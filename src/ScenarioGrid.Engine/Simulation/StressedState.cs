@@ -21,7 +21,7 @@ public sealed class StressedState
     {
         _horizon = plan.Campaign.Grid.Horizon;
         var byInput = plan.GetOccurringShocks(settings).GroupBy(shock => (shock.Target, shock.StressInput)).ToList();
-        Inputs = [.. byInput.Select(shocks => FindExtreme([.. shocks])).OfType<StressedInput>()];
+        Inputs = [.. byInput.Select(shocks => FindExtreme([.. shocks])).OfType<ExtremeInput>()];
         var halts = byInput.Where(shocks => shocks.Key.StressInput == Ports.Halted).SelectMany(shocks => shocks);
         Outages = [.. halts.Select(ToOutage)];
     }
@@ -32,13 +32,13 @@ public sealed class StressedState
     /// <summary>True if no shock lowers liquidity, moves a price or stops an instance.</summary>
     public bool IsCalm => Inputs.Count + Outages.Count == 0;
 
-    internal IReadOnlyList<StressedInput> Inputs { get; }
+    internal IReadOnlyList<ExtremeInput> Inputs { get; }
 
     /// <summary>Returns the total time in seconds for which shocks stop an instance.</summary>
     internal double GetDowntime(string instance) =>
         Outages.Where(outage => outage.Instance == instance).Sum(outage => outage.End - outage.Onset);
 
-    private StressedInput? FindExtreme(ShockSchedule.Entry[] shocks)
+    private ExtremeInput? FindExtreme(ShockSchedule.Entry[] shocks)
     {
         var times = shocks.SelectMany(shock => ListTimes(shock).Select(time => shock.Timing.Onset + time));
         var effects = times.Select(time => shocks.Where(shock => time >= shock.Timing.Onset)
@@ -72,4 +72,4 @@ public sealed class StressedState
 public sealed record Outage(string Instance, double Onset, double End);
 
 /// <summary>The extreme value of a stress input.</summary>
-internal sealed record StressedInput(string Instance, string Port, double Value);
+internal sealed record ExtremeInput(string Instance, string Port, double Value);

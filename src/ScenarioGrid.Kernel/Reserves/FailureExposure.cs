@@ -1,5 +1,4 @@
 using ScenarioGrid.Kernel.Positions;
-using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Kernel.Reserves;
 
