@@ -19,7 +19,7 @@ internal static class MissingPorts
     [
         .. from index in Enumerable.Range(0, wired.Instances.Count)
            let spec = wired.Instances[index]
-           where spec.Kind.Family is Family.Lending
+           where spec.Kind.Family is Family.Lending or Family.Margin
            from port in ListNeeded(wired, index)
            where spec.Kind.FindPort(port) is null
            select new MissingPort(spec.Name, port),

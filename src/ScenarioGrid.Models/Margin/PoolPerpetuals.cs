@@ -249,6 +249,8 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
 
     public ForcedClosures ForcedClosures { get; } = new();
 
+    public FreeCredit FreeCredit { get; } = new("oracle");
+
     public PoolPositions PoolPositions { get; } = new(p.FillPositions(), p.MaintenanceMargin, p.TradeFee);
 
     /// <summary>True while the chain produces blocks.</summary>
@@ -393,6 +395,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         PoolPositions.Start(OraclePrice[i], i);
         PreviousPrice[i] = Valuation.MarketPrice(OraclePrice[i], i);
         OpenInterestLimit[i] = MaxOpenInterest(i);
+        if (FreeCredit.Scope is not null)
+        {
+            FreeCredit.Start(oracle: 0, PreviousPrice[i], i);
+        }
+
         for (var side = Long; side <= Short && p.Positions is null; side++)
         {
             Entry[side, i] = Vec.Min(0.5 * _volume * p.HoldingTime, OpenInterestLimit[i]);
@@ -450,6 +457,22 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         OpenInterestLimit[i] = Vec.Where(isOpen, MaxOpenInterest(i));
         PreviousPrice[i] = marketPrice;
         PreviousGap[i] = marketPrice - price;
+        if (FreeCredit.Scope is not null)
+        {
+            CountFalseGains(tick, marketPrice, i);
+        }
+    }
+
+    /// <summary>Counts what the largest position gains if it opens at a wrong price and closes at the right one.
+    /// </summary>
+    private void CountFalseGains(in Tick tick, Vec marketPrice, int i)
+    {
+        var gap = PriceGap.Observe(FreeCredit, tick, OraclePrice[i], marketPrice, i);
+        var room = Vec.Max(OpenInterestLimit[i] - ArbitragePosition[i], 0);
+        var gains = Vec.Where(gap.IsFalse, Vec.Clamp(room * (gap.Lasting - 2 * p.TradeFee), 0, Pool[i]));
+        var loss = gap.Count(FreeCredit, tick, gains, BadDebt[i], i);
+        PeakBadDebt[i] = Vec.Max(PeakBadDebt[i], loss);
+        ProviderLoss[i] = Vec.Min(ProviderLoss[i] + (loss - BadDebt[i]) / _initialEquity, 1);
     }
 
     /// <summary>Closes and opens the latency arbitrageurs' positions, and returns their profit in the tick.</summary>

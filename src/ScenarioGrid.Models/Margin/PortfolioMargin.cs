@@ -480,6 +480,11 @@ public sealed class PortfolioMargin : QuotingComponent, IPositionHolder, IDepthC
         Condition.HeldShare[i] = 1 - Haircut[i];
         MakersLoss[i] = _makerAccounts > 0 ? 1 - GetMakerEquity(i) / InitialMakerEquity[i] : 0;
         OptionAccounts.RecordPeak(i);
+        if (OptionAccounts.FreeCredit.Scope is not null)
+        {
+            OptionAccounts.CountFalseGains(tick, Condition.IsOperating[i], Maintenance, i);
+        }
+
         if (tick.IsLast)
         {
             OptionAccounts.PublishPeaks(i);

@@ -66,6 +66,8 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
 
     public Valuation Valuation { get; } = new("surface/market.price");
 
+    public FreeCredit FreeCredit { get; } = new("oracle");
+
     /// <summary>The claim on an insurer for the bad debt that the own fund does not pay.</summary>
     public InsuranceCover InsuranceCover { get; } = new();
 
@@ -146,6 +148,11 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         FundTokens[i] = p.TokenCollateral * p.InitialInsuranceFund * TokensPerInitialDollar[i];
         Waterfall.Fund[i] = (1 - p.TokenCollateral) * p.InitialInsuranceFund;
         CounterpartyBalance[i] = 0;
+        if (FreeCredit.Scope is not null)
+        {
+            FreeCredit.Start(oracle: 0, MarketPrice(i), i);
+        }
+
         InsuranceFund[i] = p.InitialInsuranceFund;
         Revalue(i, book);
         for (var k = 0; k < traders.Kinds; k++)
@@ -246,6 +253,33 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
 
         Waterfall.RecordPeak(openLoss, i);
+    }
+
+    /// <summary>Adds to the peak bad debt the gains at a wrong price that accounts could withdraw.</summary>
+    /// <param name="tick">The tick.</param>
+    /// <param name="isOpen">The paths on which the exchange operates.</param>
+    /// <param name="margins">The margin that each account must keep at its full size.</param>
+    /// <param name="i">Index of the vector of paths.</param>
+    public void CountFalseGains(in Tick tick, Mask isOpen, Lane<Usd> margins, int i)
+    {
+        var gap = PriceGap.Observe(FreeCredit, tick, OraclePrice[i], MarketPrice(i), i);
+        var isWrong = isOpen & gap.IsFalse;
+        var gains = Vec.Zero;
+        var cash = InsuranceFund[i];
+        var loss = Waterfall.BadDebt[i];
+        for (var account = 0; account < Balance.Rows && isWrong.Any; account++)
+        {
+            // Only the share of the error that has lasted counts.
+            var equity = MarketEquity(i, account);
+            var error = (Equity(i, account) - equity) * (gap.Lasting / gap.Present);
+            var excess = Vec.Min(equity, 0) + error - Share[account, i] * margins[account, i];
+            gains += Vec.Where(isWrong, Vec.Max(excess, 0));
+            cash += Vec.Max(equity, 0);
+            loss += Vec.Where(isWrong, Vec.Max(-equity, 0));
+        }
+
+        var peak = gap.Count(FreeCredit, tick, Vec.Min(gains, cash), loss, i);
+        Waterfall.PeakBadDebt[i] = Vec.Max(Waterfall.PeakBadDebt[i], peak);
     }
 
     /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>

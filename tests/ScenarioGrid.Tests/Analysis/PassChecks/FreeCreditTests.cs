@@ -137,6 +137,27 @@ public sealed class FreeCreditTests
         Assert.Equal(takes, Measure(LoadExchange(Kind, error)), tolerance: 0.01 * takes);
     }
 
+    /// <remarks>A short of 30M USD that opens at 125 and closes at 100 gains a fifth.</remarks>
+    [Theory]
+    [InlineData("25 %", 6e6)]
+    [InlineData("1 %", 0)]
+    public void A_pool_pays_for_a_position_that_opens_at_a_wrong_price(string error, double takes)
+    {
+        const string Exchange = "pool-perpetuals, openInterestCap: 30M USD, tradeFee: 0 %, informedVolume: 0 USD/s";
+
+        Assert.Equal(takes, Measure(LoadExchange(Exchange, error)), tolerance: 0.01 * takes);
+    }
+
+    [Theory]
+    [InlineData("100 %", true)]
+    [InlineData("0.5 %", false)]
+    public void Option_accounts_can_withdraw_the_gains_of_a_large_error(string error, bool hasGains)
+    {
+        const string Exchange = "portfolio-margin, router: pool, surface: surface";
+
+        Assert.Equal(hasGains, Measure(LoadExchange(Exchange, error)) > 0);
+    }
+
     [Fact]
     public void A_lender_that_no_thief_can_pledge_to_is_open()
     {
