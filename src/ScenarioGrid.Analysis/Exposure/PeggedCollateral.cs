@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Units;

@@ -77,7 +77,7 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
                 var sold = _system.FindMarket(venue) ?? token;
                 var isAccepted = takesPledges && IsBackedBy(sold, token);
                 var bridges = _system.ListUsed(token, "bridge");
-                if (bridges.FirstOrDefault() is { } bridge && !HasThief(namedCase, bridge, isAccepted ? lender : null))
+                if (bridges is [var bridge, ..] && !HasThief(namedCase, bridge, isAccepted ? lender : null))
                 {
                     yield return new(namedCase, bridge.Name, token.Name, sold == token ? venue.Name : FindVenue(token))
                     {

@@ -46,14 +46,15 @@ internal sealed class FreeCreditReview(CellInspector inspector, RequiredCase req
     {
         var counting = wired with { Limits = [.. wired.Limits.Where(limit => CanBreach(wired, limit))] };
         var owners = CreditReport.FindOwners(wired).ToHashSet();
-        var unlimited = wired.Measures
-            .Where(loss => loss is { IsSum: false, Slot: null, Port.Name: Ports.BadDebt })
+        var losses = wired.Measures.Where(loss => loss is { IsSum: false, Slot: null, Port.Name: Ports.BadDebt });
+        var unlimited = losses
             .Where(loss => owners.Contains(loss.Instance) && !LossCoverage.IsLimited(counting, loss))
             .Where(loss => !Unused.Contains(wired.Instances[loss.Instance].Name)).ToList();
+        var reports = (unlimited.Count == 0 ? [] : Simulate(ScreeningPaths))
+            .Where(report => report[CreditFact.Loss][FindTailPath(report)] > Negligible);
         var findings =
-            from report in unlimited.Count == 0 ? [] : Simulate(ScreeningPaths)
+            from report in reports
             join loss in unlimited on (report.Instance, report.Case) equals (loss.Instance, loss.Case)
-            where report[CreditFact.Loss][FindTailPath(report)] > Negligible
             let missing = MissingLimit.Create(wired, loss, "p95", report[CreditFact.Loss].Max())
             select Describe(report, FindTailPath(report)) with { Missing = missing };
         return [.. findings];

@@ -83,10 +83,11 @@ internal sealed record HorizonTrial(CellInspector Inspector, RequiredCase Case, 
         }
 
         var control = Run(GetControlRequests());
+        ResultPair GetPair(int limit) => IsJudged(limit) ? stressed : stressed with { After = stressed.Before };
         LaterChange GetChange(int limit) =>
             control is not null && NeedsControl(limit, stressed) && !IsDrained(limit, control)
                 ? CompareWithControl(limit, stressed, control)
-                : Compare(limit, IsJudged(limit) ? stressed : stressed with { After = stressed.Before });
+                : Compare(limit, GetPair(limit));
         return [.. Limits.Select(GetChange)];
     }
 

@@ -120,11 +120,12 @@ internal sealed class OpenRoutes(Campaign campaign, List<RequiredCase> cases)
     {
         var settings = required.Request.Settings;
         var states = campaign.NamedCases.Select((_, index) => new StressedState(_plan.InCase(index), settings));
+        bool IsKnown(Finding route) => stated.Open.Exists(
+            known => known.Finding.Subject == route.Subject && !(GetAmount(route) > GetAmount(known.Finding)));
         return
             from stress in states.Where(state => !state.IsCalm)
             from route in new RouteReview(_plan, settings, scope, stress).Open
-            where !stated.Open.Exists(known => known.Finding.Subject == route.Finding.Subject
-                && !(GetAmount(route.Finding) > GetAmount(known.Finding)))
+            where !IsKnown(route.Finding)
             select new OpenRoute(required, route.Figure, route.Finding.With("isStressed", 1));
     }
 

@@ -132,9 +132,10 @@ internal sealed class RareLosses(CellInspector inspector, List<UnlimitedLoss> co
     private IEnumerable<Sighting> ListSightings(RequiredCase required, CellResult result)
     {
         var unlimited = GetCoverage(required).Unlimited;
+        var large = unlimited.Concat(ListIgnored(required, result))
+            .Where(measure => IsLarge(required, result, measure));
         return
-            from measure in unlimited.Concat(ListIgnored(required, result))
-            where IsLarge(required, result, measure)
+            from measure in large
             where !inspector.IsRefusedByAttacker(required, result) && !IsAcceptedTheft(required, result, measure)
             let value = Read(_campaign, result, measure, Shortfall99).Value
             select new Sighting(required, result, measure, value, HasLimit: !unlimited.Contains(measure));

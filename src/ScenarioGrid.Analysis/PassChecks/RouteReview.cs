@@ -78,9 +78,10 @@ internal sealed class RouteReview
     {
         var code = route.IsEconomic ? FindingCode.RouteProfitable : FindingCode.RouteNotLimited;
         var finding = new Finding(code, FindingSeverity.Error).With("takes", route.Takes);
+        double? lacksBudget = budget is double.PositiveInfinity ? 1 : null;
         return route.IsEconomic
             ? finding.With("maxTakes", route.MaxTakes).With("cost", route.Cost).With("capital", route.Capital)
-                .With("budget", budget).With("lacksBudget", budget is double.PositiveInfinity ? 1 : null)
+                .With("budget", budget).With("lacksBudget", lacksBudget)
             : finding.With("rate", route.AnnualRate);
     }
 }

@@ -1,4 +1,3 @@
-using ScenarioGrid.Analysis.Gating;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
@@ -36,7 +35,8 @@ internal sealed class StuckLoans(HorizonTrial trial, Campaign wired)
     public HorizonTrial? CreateTrial()
     {
         var horizon = wired.Grid.Horizon;
-        var stuck = trial.Inspector.Run(Requests).SelectMany(result => CreditReport.Read(wired, result))
+        var reports = trial.Inspector.Run(Requests).SelectMany(result => CreditReport.Read(wired, result));
+        var stuck = reports
             .Where(report => Lenders.Contains(report.Instance))
             .Select(report => (report.Instance, End: Math.Max(FindMedianEnd(report), FindEndOfFrozenPrices(report))))
             .Where(lender => lender.End > Math.Max(horizon, trial.Continuation.EndOfConditions)).ToList();

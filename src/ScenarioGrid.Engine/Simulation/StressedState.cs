@@ -1,4 +1,3 @@
-using ScenarioGrid.Kernel.Components;
 using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -43,7 +42,8 @@ public sealed class StressedState
         var times = shocks.SelectMany(shock => ListTimes(shock).Select(time => shock.Timing.Onset + time));
         var effects = times.Select(time => shocks.Where(shock => time >= shock.Timing.Onset)
             .Select(shock => shock.At(time - shock.Timing.Onset)));
-        var (target, input) = (shocks[0].Target, shocks[0].StressInput);
+        var target = shocks[0].Target;
+        var input = shocks[0].StressInput;
         return input switch
         {
             Ports.LogShift => new(target, input, effects.Select(shifts => shifts.Sum()).MaxBy(Math.Abs)),

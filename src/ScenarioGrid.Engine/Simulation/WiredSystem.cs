@@ -92,10 +92,13 @@ public sealed class WiredSystem
             where Occurs(shock.Name, namedCase)
             from target in shock.Targets
             select new StressedInput(Resolve(target), shock.StressInput, IsAttacked: false);
+        var wires = _plan.WiringVariants.GetWiring(_settings).Inboxes.SelectMany(inbox => inbox.Wires);
+        bool Stresses(InstanceSpec sender) =>
+            sender.Kind.IsAttack ? Occurs(sender.Name, namedCase) : sender.Kind.Program is not null;
         var pushed =
-            from wire in _plan.WiringVariants.GetWiring(_settings).Inboxes.SelectMany(inbox => inbox.Wires)
+            from wire in wires
             let sender = Campaign.Instances[wire.From.Instance]
-            where sender.Kind.IsAttack ? Occurs(sender.Name, namedCase) : sender.Kind.Program is not null
+            where Stresses(sender)
             let target = Campaign.Instances[wire.To.Instance]
             select new StressedInput(target, target.Kind.Ports[wire.To.Port].Name, sender.Kind.IsAttack);
         return shocked.Concat(pushed);

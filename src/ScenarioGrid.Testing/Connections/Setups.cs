@@ -24,14 +24,11 @@ internal static class Setups
         "gbm-market", "proof-of-stake-chain", "push-feed", "constant-product-venue", "cdp-lending", "multisig-bridge",
     ];
 
-    /// <summary>
-    /// The defenders that run on the instance in a slot of the kind that they defend. Each has the setting that removes
-    /// it, the loss that it prevents, and the settings that add a threat if a fall of the price is none.
-    /// </summary>
-    public static IReadOnlyList<(string Slot, string Removal, string Loss, string[] Threats)> Defenders { get; } =
+    /// <summary>The defenders of the built-in kinds.</summary>
+    public static IReadOnlyList<Defender> Defenders { get; } =
     [
-        ("host", "watchers=0", "stolen", ["fraudRate=100000 /yr", "rationality=0"]),
-        ("gateway", "keeperCapital=1000 USD", WellKnownNames.Ports.BadDebt, []),
+        new("host", "watchers=0", "stolen", ["fraudRate=100000 /yr", "rationality=0"]),
+        new("gateway", "keeperCapital=1000 USD", WellKnownNames.Ports.BadDebt, []),
     ];
 
     /// <summary>The keys of instances, as a campaign file states them.</summary>

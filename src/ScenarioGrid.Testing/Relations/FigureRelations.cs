@@ -1,7 +1,6 @@
 using ScenarioGrid.Analysis;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Testing.Relations;

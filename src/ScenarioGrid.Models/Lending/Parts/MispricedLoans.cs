@@ -244,10 +244,11 @@ internal sealed class MispricedLoans
         var owed = _book.GetFactor(offer.Debt);
         var isLarger = gain > known.Loss;
         var isTooHigh = _premiums[pledged] * _premiums[owed] >= 1;
+        var ratio = Vec.Select(isTooHigh, _premiums[pledged], _premiums[owed]);
         return new CreditOffer(
             Vec.Max(gain, known.Loss),
             Vec.Select(isLarger, Vec.Select(isTooHigh, pledged, owed), known.Oracle),
-            Vec.Select(isLarger, Vec.Select(isTooHigh, _premiums[pledged], _premiums[owed]), known.Ratio),
+            Vec.Select(isLarger, ratio, known.Ratio),
             Vec.Select(isLarger, offer.Collateral, known.Asset));
     }
 

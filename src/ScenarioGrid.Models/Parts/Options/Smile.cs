@@ -53,8 +53,9 @@ public sealed class Smile(string slot = "surface") : Part
     public SmileSlice At(int i, double years, Volatilities volatilities = Volatilities.Present)
     {
         var isPresent = volatilities == Volatilities.Present ? PresentVariance[i] > 0 : false;
+        var current = Vec.Select(isPresent, PresentVariance[i], CurrentVariance[i]);
         var variance = Ssvi.AtTheMoney(
-            Vec.Select(isPresent, PresentVariance[i], CurrentVariance[i]),
+            current,
             Vec.Select(isPresent, PresentLongRunVariance[i], LongRunVariance[i]),
             Vec.Select(isPresent, PresentReversionSpeed[i], ReversionSpeed[i]),
             Vec.Select(isPresent, PresentShockVariance[i], ShockVariance[i]), Fading[i], years);

@@ -105,8 +105,10 @@ public sealed class OracleShockTests
         where target.Name != "lender"
         from kind in BuiltInComponents.Catalog.Shocks.Values.OrderBy(kind => kind.Name)
         where target.Kind.FindPort(kind.Shock!.StressInput) is { Kind: LaneKind.StressInput }
-        select $"{{at: 10m, shock: {kind.Name}, {kind.Shock!.Slot}: {target.Name}"
-            + $"{Sizes.GetValueOrDefault(kind.Name)}}}";
+        select FormatShock(kind.Name, kind.Shock!.Slot, target.Name);
+
+    private static string FormatShock(string kind, string slot, string target) =>
+        $"{{at: 10m, shock: {kind}, {slot}: {target}{Sizes.GetValueOrDefault(kind)}}}";
 
     private static Campaign Create(string oracle, string stress) => TestCampaigns.Parse($$"""
         version: 1
