@@ -10,6 +10,7 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <remarks>
 /// A request that tries a tactic runs without the other excluded attacks, which could otherwise hide it or be blamed on
 /// it. Any other request runs with and without them. Its limits are those without the attacks, as long as they lose.
+/// A request for a block gives no profits, so it runs without them.
 /// </remarks>
 internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedAttack> excluded, ICaseRunner inner)
     : ICaseRunner
@@ -76,15 +77,21 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
         return results;
     }
 
-    private CaseRequest RemoveFromTrial(CaseRequest request) => FindTriedAttack(request) is { } tried
-        ? ExcludedAttack.Remove(request, excluded.Where(e => e.AppliesTo(request.Settings) && e.Attack != tried))
-        : request;
+    private bool RunsOnce(CaseRequest request) => request.Block is not null || FindTriedAttack(request) is not null;
+
+    private CaseRequest RemoveFromTrial(CaseRequest request)
+    {
+        var tried = FindTriedAttack(request);
+        return RunsOnce(request)
+            ? ExcludedAttack.Remove(request, excluded.Where(e => e.AppliesTo(request.Settings) && e.Attack != tried))
+            : request;
+    }
 
     private ExcludedAttack[] FindLosing(CaseRequest request, CellResult result)
     {
         var losing = excluded.Where(entry => entry.AppliesTo(request.Settings)
             && GetProfit(campaign, result, entry.Attack).Value < -GetMaxLoss(entry, request));
-        return FindTriedAttack(request) is null ? [.. losing] : [];
+        return RunsOnce(request) ? [] : [.. losing];
     }
 
     /// <summary>Returns the loss that an attacker accepts in USD. A request can change it.</summary>
