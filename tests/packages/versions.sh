@@ -35,7 +35,7 @@ pack_commit() {
 
 unset SCENARIOGRID_ANALYZE SCENARIOGRID_RUNS SCENARIOGRID_PLUGINS SCENARIOGRID_CLUSTER
 mkdir "$work/source"
-git ls-files --cached --others --exclude-standard -z src ./*.props global.json .gitignore LICENSE |
+git ls-files --cached --others --exclude-standard -z src ./*.props global.json .editorconfig .gitignore LICENSE |
   tar --null --ignore-failed-read -cT - | tar -xC "$work/source"
 cp -r "src/ScenarioGrid.Cli/$output" "$work/tool"
 cd "$work"
