@@ -44,6 +44,9 @@ public sealed class FailureAdviceTests : IDisposable
             "run", BookCampaign.Write(_folder), "--runs", _folder.Path, "--id", "run",
             "--set", "limits=[aave.failureLoss.WETH < 250M USD]",
         ];
+        await File.WriteAllTextAsync(
+            _folder["assets.csv"],
+            "asset,price,threshold,bonus,follows,cash\nWETH,2000,0.8,0.05,ETH,\nUSDC,1,0,0,USD,100000000\n");
         (await ConsoleRun.RunAsync(run)).Expect(ExitCode.LimitViolated);
 
         var advice = Assert.Single(await FindAsync()).GetProperty("advice").GetString();
