@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Runtime.Loader;
 using System.Security.Cryptography;
 using System.Text;
-using ScenarioGrid.Engine.Campaigns;
 
 namespace ScenarioGrid.Engine.Plugins;
 
@@ -99,8 +98,7 @@ internal sealed class PluginLoadContext : AssemblyLoadContext
         if (FindShared(name)?.GetName().Version is { } available && !IsCompatible(name.Version!, available))
         {
             throw new PluginException(_path, $"it needs the API of {name.Name} {name.Version!.ToString(3)}, but this "
-                + $"program has the API {available.ToString(3)}. Rebuild it against the packages of ScenarioGrid "
-                + $"{EngineVersion.Release}.");
+                + $"program has the API {available.ToString(3)}. Rebuild it against this program's packages.");
         }
 
         try

@@ -37,11 +37,27 @@ public sealed class CampaignServiceTests : IAsyncLifetime
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData(">= 0 USD", 1)]
-    [InlineData("> 1e15 USD", 0)]
+    [InlineData("1B USD", 1)]
+    [InlineData("1 USD", 0)]
     public async Task A_completed_campaign_reports_how_many_cells_pass_every_check(string limit, int passing)
     {
-        var (status, _) = await Run("judged", Text + $"limits:\n  - vaults.badDebt.mean {limit}\n");
+        // The lender of the other tests reports no free credit, so it cannot pass.
+        var (status, _) = await Run("judged", $$"""
+            version: 1
+            campaign: judged
+            paths: 16
+            scenario:
+              horizon: 1h
+              tick: 30m
+              instances:
+                bridge: {kind: multisig-bridge, tvl: 60M USD, immutable: true, limit: token-bucket}
+            sweep:
+              bridge.bucketCapacity: {from: 1M USD, to: 30M USD, steps: 600}
+            objectives:
+              risk: minimise bridge.annualLoss
+            limits:
+              - bridge.annualLoss < {{limit}}
+            """);
         Assert.Equal(passing, status.Passing);
     }
 

@@ -46,7 +46,7 @@ internal sealed record SmallSystem(string Name, string ControlSetting, Relation[
         new("custody-concealed", "crash.size=-1 %", [Split, RaiseHazards]),
         new("custody-deposits", "desk.depositLimit=100k USD", [Split, EndBeforeLoss, RaiseHazards]),
         new("rollups", "rollup.tvl=1M USD", [Split, EndBeforeLoss]),
-        new("rollups-council", "council.missProbability=1 %", [Split, EndWithinStress]),
+        new("rollups-council", "council.missProbability=0 %", [Split, EndWithinStress]),
         new("governance", "dao.honestVotes=50M tokens", [Split, EndBeforeLoss, AddTinyCut, RaiseHazards]),
         new("governance-treasury", "safe.detectionTime=10m", [Split, EndWithinStress]),
         new("staking", "stake.initialStake=50M tokens", [Split, EndBeforeLoss]),
