@@ -32,11 +32,4 @@ public sealed record CreditReport(int Instance, int Case, IReadOnlyList<double[]
         return owners.Zip(
             result.PathValues.Chunk(FreeCredit.Facts), (at, columns) => new CreditReport(at.owner, at.index, columns));
     }
-
-    /// <summary>Returns the columns of a block in the order in which <see cref="Read"/> expects them.</summary>
-    internal static IEnumerable<double[]> Write(IEnumerable<ScenarioBlock> namedCases, int paths) =>
-        from block in namedCases
-        from credit in block.Instances.Select(instance => FreeCredit.Find(instance.Component)).OfType<FreeCredit>()
-        from fact in Enum.GetValues<CreditFact>()
-        select credit.Read(fact)[..paths].ToArray();
 }

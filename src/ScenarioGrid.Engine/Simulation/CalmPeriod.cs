@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;

@@ -1,5 +1,5 @@
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
 
@@ -56,9 +56,16 @@ internal sealed class RequestedBlock : IBlockSimulation
         var values = CreateColumns(_plan.Campaign.Measures.Count);
         _block.Read(values, first: 0, _plan.Campaign.Paths);
         var columns = _request.Measures.Select(measure => values[measure]).Concat(_series.SelectMany(points => points));
-        var credit = _request.ReportsCredit ? CreditReport.Write(_block.All, _plan.Campaign.Paths) : [];
+        var credit = _request.ReportsCredit ? ReadCredit() : [];
         return new CellResult(Cell: 0, [], Error: null) { PathValues = [.. columns, .. credit] };
     }
+
+    /// <summary>Returns the columns in the order in which <see cref="Cases.CreditReport.Read"/> expects them.</summary>
+    private IEnumerable<double[]> ReadCredit() =>
+        from block in _block.All
+        from credit in block.Instances.Select(instance => FreeCredit.Find(instance.Component)).OfType<FreeCredit>()
+        from fact in Enum.GetValues<CreditFact>()
+        select credit.Read(fact)[.._plan.Campaign.Paths].ToArray();
 
     private ScenarioBlock StartCase(ScenarioPlan plan, Instance[] instances)
     {

@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;

@@ -50,7 +50,8 @@ public sealed class CampaignServiceTests : IAsyncLifetime
               horizon: 1h
               tick: 30m
               instances:
-                bridge: {kind: multisig-bridge, tvl: 60M USD, immutable: true, limit: token-bucket}
+                bridge: {kind: multisig-bridge, tvl: 60M USD, immutable: true, limit: token-bucket,
+                         bucketRate: 5M USD/d}
             sweep:
               bridge.bucketCapacity: {from: 1M USD, to: 30M USD, steps: 600}
             objectives:

@@ -1,4 +1,4 @@
-namespace ScenarioGrid.Engine.Cases;
+namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>Markets that keep moving in a continuation, while the others are calm.</summary>
 /// <param name="Instances">Their names. Those of other instances may be among them.</param>
