@@ -71,7 +71,7 @@ public class StoreProgramTests
             Assert.Contains("cannot lock", await StartInVainAsync(server.Folder), StringComparison.Ordinal);
 
             await WriteUntilKilledAsync(server, "");
-            var path = Directory.GetFiles(server.Folder, "aof.log*", SearchOption.AllDirectories).Single();
+            var path = Directory.GetFiles(server.Folder, "aof.log.0", SearchOption.AllDirectories).Single();
             var log = await File.ReadAllBytesAsync(path);
             log.AsSpan(log.Length / 2, 512).Fill(0x55);
             await File.WriteAllBytesAsync(path, log);

@@ -658,7 +658,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var loss = FreeCredit.CountLoans(tick, price, (BorrowLimit[i], lendable), waterfall.BadDebt[i] + openLoss, i);
         waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], loss);
 
-        var isUnprofitable = price.Oracle > price.Market * (1 + _rules.PenaltyPerDebt);
+        var isUnprofitable = MispricedLoans.IsUnprofitable(price.Oracle / price.Market, _rules.PenaltyPerDebt);
         FreeCredit.RecordStuck(tick, isUnprofitable | !(IsOpen(i) & Liquidators.Sales.IsUp[i]), i);
     }
 

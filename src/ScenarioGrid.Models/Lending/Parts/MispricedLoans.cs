@@ -18,12 +18,18 @@ internal sealed class MispricedLoans
     /// <summary>The share of all collateral from which a factor's stuck loans matter (assumed).</summary>
     private const double MinStuckShare = 0.01;
 
+    /// <summary>The loss per liquidated dollar that a feed's deviation band and a peg's noise still undo (assumed).
+    /// </summary>
+    private const double MaxPassingLoss = 0.01;
+
     private readonly MultiAssetLoans _loans;
     private readonly FactorBook _book;
     private readonly PriceFactors _factors;
     private readonly FreeCredit _credit;
     private readonly Offer[] _offers;
-    private readonly FactorLeg[] _pledged;
+
+    /// <summary>The factors whose loans can be stuck, each with the highest bonus that any of them pays.</summary>
+    private readonly (int Factor, double Bonus)[] _pledged;
 
     /// <summary>The highest LTV of any offer against each factor.</summary>
     private readonly double[] _maxLtv;
@@ -67,9 +73,10 @@ internal sealed class MispricedLoans
         _maxLtv = [.. _book.AllFactors.Select((_, factor) => byFactor[factor].DefaultIfEmpty().Max())];
 
         var judged = assets.Where(reserve => _book.Sum.Assets[reserve.Index].Limit > 0)
-            .Select(reserve => _book.GetFactor(reserve.Index)).ToHashSet();
-        _pledged = Array.FindAll(_book.Sum.Legs, leg => leg.Factor != _dollar && judged.Contains(leg.Factor)
+            .ToLookup(reserve => _book.GetFactor(reserve.Index), r => _book.Terms[r.Index].LiquidationBonus);
+        var legs = _book.Sum.Legs.Where(leg => leg.Factor != _dollar && judged.Contains(leg.Factor)
             && leg.Collateral >= MinStuckShare * _book.Sum.Total.Collateral);
+        _pledged = [.. legs.Select(leg => (leg.Factor, Math.Max(leg.BonusRate, judged[leg.Factor].Max())))];
 
         _premiums = [.. _maxLtv.Select(_ => new Vec(1))];
         _lows = [.. _premiums];
@@ -80,6 +87,11 @@ internal sealed class MispricedLoans
         _gains = new Vec[_offers.Length];
         _paying = new int[_offers.Length];
     }
+
+    /// <summary>Returns the paths on which the oracle is so far above the market that no liquidation pays.</summary>
+    /// <param name="premium">The oracle's price divided by the market price.</param>
+    /// <param name="bonus">The liquidation bonus.</param>
+    public static Mask IsUnprofitable(Vec premium, double bonus) => premium * (1 - MaxPassingLoss) > 1 + bonus;
 
     public void Start(int i)
     {
@@ -120,7 +132,7 @@ internal sealed class MispricedLoans
         {
             var canSell = _factors.Markets[leg.Factor].Sales.IsUp[i];
             var isOpen = _loans.IsUp(i) & _factors.IsAccepted(leg.Factor, i) & canSell;
-            isStuck |= !isOpen | (_premiums[leg.Factor] > 1 + leg.BonusRate);
+            isStuck |= !isOpen | IsUnprofitable(_premiums[leg.Factor], leg.Bonus);
         }
 
         return isStuck;
