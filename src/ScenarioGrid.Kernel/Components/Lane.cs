@@ -136,6 +136,20 @@ public abstract class Lane
         }
     }
 
+    /// <summary>Chooses one row for each path of a vector, to <see cref="Gather"/> and <see cref="Scatter"/>.</summary>
+    /// <param name="rows">The row of each path. One outside the lane stands for the nearest row.</param>
+    /// <param name="i">Index of the vector.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public ChosenRows Choose(Vec rows, int i) => new(Vec.Floor(Vec.Clamp(rows, 0, Rows - 1)), Paths, i);
+
+    /// <summary>Returns each path's value in its chosen row. Release builds do not check the bounds.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public unsafe Vec Gather(in ChosenRows rows) => rows.Gather((double*)_first);
+
+    /// <summary>Sets each path's value in its chosen row. Release builds do not check the bounds.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public unsafe void Scatter(in ChosenRows rows, Vec values) => rows.Scatter((double*)_first, values);
+
     /// <summary>
     /// Makes this lane use the row count of another lane. Call it before either lane is attached to memory.
     /// </summary>

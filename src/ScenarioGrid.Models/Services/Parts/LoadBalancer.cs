@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Models.Formulas.Queueing;
 
 namespace ScenarioGrid.Models.Services.Parts;
@@ -188,6 +189,7 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     }
 
     /// <summary>Samples the region in which a request originates, from a uniform variate.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec SampleOrigin(Vec u)
     {
         double regions = p.Regions;
@@ -199,6 +201,7 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     /// <summary>
     /// Returns the round-trip time from a region to a server. The central queue is local to every region.
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vec RoundTripTime(Vec row, Vec origin, Mask inCentralQueue)
     {
         var distance = Vec.Abs(origin - Vec.Floor(row * p.Regions / fleet.Speeds.Length));
@@ -229,9 +232,11 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     private static Vec RowWithRank(ReadOnlySpan<Vec> ranks, Vec n)
     {
         Vec chosen = -1.0;
-        for (var row = 0; row < ranks.Length; row++)
+        Vec row = 0;
+        foreach (var rank in ranks)
         {
-            chosen = Vec.Select(Vec.Equal(ranks[row], n), row, chosen);
+            chosen = Vec.Select(Vec.Equal(rank, n), row, chosen);
+            row += 1;
         }
 
         return chosen;
@@ -244,28 +249,37 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
     private Vec SelectMinimum(int i, ReadOnlySpan<Vec> ranks, Vec u, Vec origin, Lane<Count> load)
     {
         Span<Vec> keys = stackalloc Vec[ranks.Length];
+        var policy = p.Policy;
+        var jobs = Jobs;
         Vec minKey = 1e300;
-        for (var row = 0; row < ranks.Length; row++)
+        for (var row = 0; row < keys.Length; row++)
         {
-            keys[row] = p.Policy switch
+            var key = policy switch
             {
                 LoadBalancingPolicy.GeoNearest => Vec.Abs(origin - _regions[row]),
-                LoadBalancingPolicy.JoinShortestQueue => (Jobs[row, i] + 1) * _slowness[row],
+                LoadBalancingPolicy.JoinShortestQueue => (jobs[row, i] + 1) * _slowness[row],
                 _ => load[row, i],
             };
-            minKey = Vec.Select(ranks[row] >= 0, Vec.Min(minKey, keys[row]), minKey);
+            keys[row] = Vec.Select(ranks[row] >= 0, key, double.MaxValue);
+            minKey = Vec.Min(minKey, keys[row]);
         }
 
-        Span<Vec> tiedRanks = stackalloc Vec[ranks.Length];
-        Vec tiedCount = 0;
-        for (var row = 0; row < ranks.Length; row++)
+        // Each key is replaced by the number of ties up to its row.
+        Vec ties = 0;
+        foreach (ref var key in keys)
         {
-            var isTied = (ranks[row] >= 0) & (keys[row] <= minKey);
-            tiedRanks[row] = Vec.Select(isTied, tiedCount, -1.0);
-            tiedCount += isTied.ToIndicator();
+            ties += (key <= minKey).ToIndicator();
+            key = ties;
         }
 
-        return RowWithRank(tiedRanks, Vec.Floor(u * tiedCount));
+        var skippedTies = Vec.Floor(u * ties);
+        Vec chosen = 0;
+        foreach (var tiesSoFar in keys)
+        {
+            chosen += (tiesSoFar <= skippedTies).ToIndicator();
+        }
+
+        return Vec.Select(ties > 0, chosen, -1.0);
     }
 
     /// <summary>
@@ -287,16 +301,8 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
                 rank -= Vec.Where(rank >= count, count);
             }
 
-            Vec row = -1.0;
-            Vec key = 1e299;
-            var index = i;
-            for (var candidate = 0; candidate < ranks.Length; candidate++, index += load.Vectors)
-            {
-                var hit = Vec.Equal(ranks[candidate], rank);
-                row = Vec.Select(hit, candidate, row);
-                key = Vec.Select(hit, load[index], key);
-            }
-
+            var row = RowWithRank(ranks, rank);
+            var key = Vec.Select(row >= 0, load.Gather(load.Choose(row, i)), 1e299);
             chosen = Vec.Select(key < minKey, row, chosen);
             minKey = Vec.Min(key, minKey);
         }
@@ -313,22 +319,27 @@ public sealed class LoadBalancer(LoadBalancerParameters p, ServerFleet fleet) : 
         Vec chosen = -1.0;
         Vec maxCredit = -1e300;
         Vec totalWeight = 0;
-        for (var row = 0; row < ranks.Length; row++)
+        Vec chosenCredit = 0;
+        Vec number = 0;
+        var credits = Credit;
+        var weights = _weights;
+        for (var row = 0; row < ranks.Length; row++, number += 1)
         {
-            var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
-            var credit = Credit[row, i] + weight;
-            var better = (ranks[row] >= 0) & (credit > maxCredit);
-            chosen = Vec.Select(better, row, chosen);
-            maxCredit = Vec.Select(better, credit, maxCredit);
+            var isUsable = ranks[row] >= 0;
+            var weight = Vec.Where(isUsable, weights[row]);
+            ref var credit = ref credits[row, i];
+            var bid = Vec.Select(isUsable, credit + weight, -1e300);
+            var better = bid > maxCredit;
+            chosen = Vec.Select(better, number, chosen);
+            chosenCredit = Vec.Select(better, credit, chosenCredit);
+            maxCredit = Vec.Max(bid, maxCredit);
             totalWeight += weight;
+            credit += Vec.Where(hasRequest, weight);
         }
 
-        for (var row = 0; row < ranks.Length; row++)
-        {
-            var weight = Vec.Where(ranks[row] >= 0, _weights[row]);
-            Credit[row, i] += Vec.Where(hasRequest, weight - Vec.Where(Vec.Equal(chosen, row), totalWeight));
-        }
-
+        var server = credits.Choose(chosen, i);
+        var charged = chosenCredit + (server.LookUp(weights) - totalWeight);
+        credits.Scatter(server, Vec.Select(hasRequest & (chosen >= 0), charged, credits.Gather(server)));
         return chosen;
     }
 

@@ -40,6 +40,7 @@ public sealed class RequestQueues(
 
     private readonly PhaseService _service = new(p.ServiceVariability);
     private readonly double[] _relativeSpeeds = [.. fleet.Speeds.Select(speed => speed / (1 + fleet.Spread))];
+    private readonly bool _hasEqualSpeeds = fleet.Spread == 0;
     private readonly double _rate = p.EffectiveRate;
     private readonly double _priorityShare = p.PriorityShare;
     private readonly double _exemptShare = p.ExemptShare;
@@ -318,34 +319,27 @@ public sealed class RequestQueues(
     private void CompletePhase(int i, Mask serves, Vec position, Vec phases, ref ServiceFlow flow)
     {
         var target = Vec.Floor(position);
-        var fraction = position - target;
-        var hasCentralQueue = CentralQueue[i] > 0;
-        Vec served = 0;
-        Vec refilled = 0;
-        Vec compromised = 0;
-        var index = i;
-        for (var row = 0; row < _rows; row++, index += _jobs.Vectors)
+        var server = _jobs.Choose(target, i);
+        var jobs = _jobs.Gather(server);
+        var isServing = serves & (target < _rows) & (jobs > 0) & (_status.Gather(server) <= 0);
+        var hit = _hasEqualSpeeds ? isServing : isServing & (position - target < server.LookUp(_relativeSpeeds));
+        var phasesLeft = Phases.Gather(server) - hit.ToIndicator();
+        var done = hit & (phasesLeft < 0.5);
+        var refills = done & (CentralQueue[i] > 0);
+        jobs -= (done & !refills).ToIndicator();
+        _jobs.Scatter(server, jobs);
+        Phases.Scatter(server, Vec.Select(done, Vec.Where(jobs > 0, phases), phasesLeft));
+        if (_priorityShare > 0)
         {
-            var jobs = _jobs[index];
-            var urgent = Urgent[index];
-            var isServing = (jobs > 0) & (_status[index] <= 0);
-            var hit = serves & Vec.Equal(target, row) & (fraction < _relativeSpeeds[row]) & isServing;
-            var phasesLeft = Phases[index] - hit.ToIndicator();
-            var done = hit & (phasesLeft < 0.5);
-            var refills = done & hasCentralQueue;
-            jobs -= (done & !refills).ToIndicator();
-            _jobs[index] = jobs;
-            Urgent[index] = urgent - (done & (urgent > 0)).ToIndicator();
-            Phases[index] = Vec.Select(done, Vec.Where(jobs > 0, phases), phasesLeft);
-            served += done.ToIndicator();
-            refilled += refills.ToIndicator();
-            compromised += (done & fleet.IsCompromised[index]).ToIndicator();
+            var urgent = Urgent.Gather(server);
+            Urgent.Scatter(server, urgent - (done & (urgent > 0)).ToIndicator());
         }
 
+        var refilled = refills.ToIndicator();
         CentralQueue[0, i] -= refilled;
         CentralQueue[1, i] -= Vec.Min(CentralQueue[1, i], refilled);
-        flow.Served += served;
-        flow.Compromised += compromised;
+        flow.Served += done.ToIndicator();
+        flow.Compromised += Vec.Where(done, fleet.IsCompromised.Gather(server));
     }
 
     /// <summary>
@@ -398,30 +392,24 @@ public sealed class RequestQueues(
     /// </summary>
     private Mask Enqueue(int i, Mask admitted, Vec target, Mask isUrgent, Vec phases, out Mask lost, out Vec ahead)
     {
-        Mask joined = false;
-        lost = false;
-        ahead = 0;
-        Vec limit = p.QueueLimit;
-        var index = i;
-        for (var row = 0; row < _rows; row++, index += _jobs.Vectors)
+        var server = _jobs.Choose(target, i);
+        var jobs = _jobs.Gather(server);
+        var hit = admitted & (target >= 0);
+        lost = hit & (_status.Gather(server) > 0);
+        var joined = hit & !lost & (jobs < p.QueueLimit);
+        var isBusy = jobs > 0;
+        ahead = Vec.Where(hit, jobs);
+        if (_priorityShare > 0)
         {
-            var jobs = _jobs[index];
-            var urgent = Urgent[index];
-            var hit = admitted & Vec.Equal(target, row);
-            var isLost = hit & (_status[index] > 0);
-            var joins = hit & !isLost & (jobs < limit);
-
             // A priority request overtakes those that wait, but not the one in service.
-            var isBusy = jobs > 0;
-            ahead += Vec.Where(hit, Vec.Select(isUrgent, urgent + isBusy.ToIndicator(), jobs));
-            Phases[index] = Vec.Select(joins & (jobs <= 0), phases, Phases[index]);
-            _jobs[index] = jobs + (joins | isLost).ToIndicator();
-            Urgent[index] = urgent + (joins & isUrgent & isBusy).ToIndicator();
-            Sent[index] += hit.ToIndicator();
-            joined = joined | joins;
-            lost = lost | isLost;
+            var urgent = Urgent.Gather(server);
+            ahead = Vec.Select(hit & isUrgent, urgent + isBusy.ToIndicator(), ahead);
+            Urgent.Scatter(server, urgent + (joined & isUrgent & isBusy).ToIndicator());
         }
 
+        Phases.Scatter(server, Vec.Select(joined & !isBusy, phases, Phases.Gather(server)));
+        _jobs.Scatter(server, jobs + (joined | lost).ToIndicator());
+        Sent.Scatter(server, Sent.Gather(server) + hit.ToIndicator());
         return joined;
     }
 
@@ -457,8 +445,8 @@ public sealed class RequestQueues(
     }
 
     /// <summary>
-    /// Returns the accepted attempts whose randomly drawn latency exceeds the timeout. The draw is skipped if even the
-    /// highest possible quantile is within the timeout.
+    /// Returns the accepted attempts whose randomly drawn latency exceeds the timeout. The exact quantile is skipped
+    /// if a cheap upper bound is within the timeout.
     /// </summary>
     private Mask IsLate(Vec pace, Vec latency, Vec variance, Vec trip, Mask accepted, Mask inQueue, Vec u)
     {
@@ -466,11 +454,15 @@ public sealed class RequestQueues(
         var explainedShare = _predrawnShare / (_service.MeanPhases * p.ServiceVariability);
         var mean = latency / pace;
         var unexplained = variance * (1 - explainedShare * Vec.Select(inQueue, 1, 1.0 / _rows));
-        var mayBeLate = accepted & (GammaTime.Quantile(mean, unexplained, MaxNormalQuantile) + trip > r.Timeout);
+        var mayBeLate = accepted & (GammaTime.Quantile(mean, unexplained, BoundNormalQuantile(u)) + trip > r.Timeout);
         return mayBeLate.None
             ? mayBeLate
             : accepted & (GammaTime.Quantile(mean, unexplained, Gaussian.Inverse(u)) + trip > r.Timeout);
     }
+
+    /// <summary>Returns an upper bound on the normal quantile, which is 1.28 at 90 % and 2.33 at 99 %.</summary>
+    private static Vec BoundNormalQuantile(Vec u) =>
+        Vec.Select(u < 0.9, 1.3, Vec.Select(u < 0.99, 2.4, MaxNormalQuantile));
 
     /// <summary>
     /// Records the imbalance of queue lengths and of requests sent, and the share of capacity that is busy.

@@ -13,6 +13,31 @@ public class LaneTests
         Assert.Throws<ArgumentException>(() => Lane.Output<Number>(aggregation: Aggregation.Max, rows: 3));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(-3)]
+    [InlineData(4)]
+    public void Each_path_reads_and_writes_only_its_chosen_row(int firstRow)
+    {
+        const int Rows = 5;
+        var lane = Lane.State<Number>(0, Rows);
+        lane.Attach(3 * Vec.Width);
+        double[] expected = [.. Enumerable.Range(0, lane.AllRows.Length).Select(index => (double)index)];
+        expected.CopyTo(lane.AllRows);
+        double[] wanted = [.. Enumerable.Range(0, Vec.Width).Select(path => firstRow + path * 3.0 % 7)];
+
+        var rows = lane.Choose(Vec.Load(wanted, 0), i: 1);
+        lane.Scatter(rows, lane.Gather(rows) + rows.LookUp([1000, 2000, 3000, 4000, 5000]));
+
+        foreach (var (path, row) in wanted.Select(row => Math.Clamp((int)row, 0, Rows - 1)).Index())
+        {
+            expected[row * lane.Paths + Vec.Width + path] += 1000 * (row + 1);
+        }
+
+        Assert.Equal(expected, lane.AllRows.ToArray());
+        Assert.Throws<ArgumentException>(() => lane.Choose(4, 0).LookUp([1, 2]));
+    }
+
     [Fact]
     public void Lanes_that_are_declared_alike_change_independently()
     {
