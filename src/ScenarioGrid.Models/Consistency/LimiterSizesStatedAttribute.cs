@@ -13,6 +13,8 @@ internal sealed class LimiterSizesStatedAttribute : ConsistencyRuleAttribute
             Limiter.TokenBucket => ["bucketCapacity", "bucketRate"],
             Limiter.Governor => ["dailyLimit"],
             Limiter.Both => ["bucketCapacity", "bucketRate", "dailyLimit"],
+            Limiter.Quota when instance.Kind.IndexOf("nettedShare") >= 0 => ["quota", "quotaPeriod", "nettedShare"],
+            Limiter.Quota => ["quota", "quotaPeriod"],
             _ => [],
         };
 

@@ -28,7 +28,14 @@ internal sealed class SecuredByStakeAttribute : ConsistencyRuleAttribute
     private static double GetExposed(IWiredInstance bridge)
     {
         var locked = bridge.FindValue("tvl") ?? 0;
-        var hasBucket = (Limiter?)bridge.FindValue("limit") is Limiter.TokenBucket or Limiter.Both;
-        return hasBucket ? Math.Min(locked, bridge.FindValue("bucketCapacity") ?? locked) : locked;
+        var atOnce = (Limiter?)bridge.FindValue("limit") switch
+        {
+            Limiter.TokenBucket or Limiter.Both => bridge.FindValue("bucketCapacity"),
+
+            // A thief takes the quota before and after the end of a period.
+            Limiter.Quota => 2 * bridge.FindValue("quota"),
+            _ => null,
+        };
+        return Math.Min(locked, atOnce ?? locked);
     }
 }

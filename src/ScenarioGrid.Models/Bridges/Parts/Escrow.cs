@@ -26,6 +26,14 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
     public OutflowLimitParameters Limits { get; init; } = new();
 
+    /// <summary>
+    /// Share of the deposited value that offsets outflows in the limits, so that honest users and a thief can take
+    /// that much more. It is 100 % at Axelar and for IBC. Wormhole's governor nets only listed tokens from listed
+    /// chains, and no large transfer.
+    /// </summary>
+    [DisplayName("netted share of inflows")] [RiskTerm(Looser.Higher, IsBound = true)]
+    [Bounds(0, 1)] public Quantity<Fraction> NettedShare { get; init; } = new(0);
+
     /// <summary>Ownership of the contracts.</summary>
     public OwnerParameters Owner { get; init; } = new();
 
@@ -93,6 +101,11 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     /// <summary>Factor by which the recorded amounts are multiplied.</summary>
     internal double RecordScale => Outflow.Value / Transfers?.MeanRate ?? 1;
 
+    /// <summary>The rate limits, with the mean flows that they net.</summary>
+    internal OutflowLimitParameters NettingLimits => NettedShare > 0
+        ? Limits with { NettedInflow = NettedShare * Inflow, CountedOutflow = Outflow * (1 - GetHeldShare()) }
+        : Limits;
+
     /// <inheritdoc/>
     public void Adapt(ParameterChanges changes)
     {
@@ -114,9 +127,18 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
         : [];
 
     /// <inheritdoc/>
-    public IEnumerable<(string Parameter, string Remedy)> GetInactive() => Transfers is not null && !Limits.HasGovernor
-        ? [("largeTransfer", "set limit to governor or both")]
-        : [];
+    public IEnumerable<(string Parameter, string Remedy)> GetInactive()
+    {
+        if (Transfers is not null && !Limits.HasGovernor)
+        {
+            yield return ("largeTransfer", "set limit to governor or both");
+        }
+
+        if (Limits.Limit == Limiter.None)
+        {
+            yield return ("nettedShare", "set limit to governor, quota, token-bucket or both");
+        }
+    }
 
     /// <inheritdoc/>
     public IEnumerable<(string Parameter, string Message)> GetWarnings()
@@ -135,9 +157,16 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
     {
         const string Definition = "The mean amount that false messages from a faulty source chain take until the "
             + "bridge pauses. It ignores a guardian's pause. Their rate is unknown, so the annual loss omits them.";
-        double? Compute() => new FalseMessages(Limits, detection).GetMeanLoss(Tvl)[0];
+        double? Compute() => new FalseMessages(NettingLimits, detection).GetMeanLoss(Tvl)[0];
         return new ExactFigure("falseDataLoss", "loss to false source data", Usd.Info, Definition, Compute) { Low = 0 };
     }
+
+    /// <summary>Returns the recorded transfers that a governor holds, or null if either is absent.</summary>
+    internal TransferRecord? FindLargeTransfers() =>
+        Limits.HasGovernor ? Transfers?.Filter(row => row.Amount * RecordScale >= LargeTransfer) : null;
+
+    private double GetHeldShare() =>
+        Limits.HasGovernor ? FindLargeTransfers()?.Total / Transfers?.Total ?? LargeShare.Value : 0;
 }
 
 /// <summary>
@@ -164,7 +193,7 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
 /// V is the value locked. Locked and minted value are the same asset, so its price moves both. Requested transfers keep
 /// their dollar value. The governor is a limit per 24 hours that also holds large transfers for 24 hours. It releases
 /// any transfer after that time, even above the limit. Its window advances in whole hours, rounded so that the limit is
-/// stricter.
+/// stricter. With nettedShare, deposits offset outflows in every limit. They keep their rate in a run.
 /// </para>
 /// <para>
 /// Value that other instances send joins the same queue, and always counts as an outflow. These senders split their
@@ -189,13 +218,13 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
         p.LossAllocation == LossAllocation.FirstComeFirstServed ? p.RunMultiplier : 0;
 
     /// <summary>Rate limits on the value that leaves the bridge.</summary>
-    public OutflowLimit OutflowLimit { get; } = new(p.Limits);
+    public OutflowLimit OutflowLimit { get; } = new(p.NettingLimits);
 
     /// <summary>Bugs in the contracts.</summary>
     public ContractBugs ContractBugs { get; } = new(p.Bugs);
 
     /// <summary>The false messages that the bridge has accepted.</summary>
-    public FalseMessages FalseMessages { get; } = new(p.Limits, detection);
+    public FalseMessages FalseMessages { get; } = new(p.NettingLimits, detection);
 
     /// <summary>Requests for withdrawals.</summary>
     public WithdrawalDemand WithdrawalDemand { get; } = new(p);
@@ -326,8 +355,8 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
     [CensoredWhen(Closure.Flag)]
     public FlagLane IsPaused { get; } = FlagLane.Output(false, Aggregation.Mean);
 
-    /// <summary>Value requested over the refill of the token bucket, or 0 without one. Above 100 %, any bucket runs dry
-    /// if the demand of the horizon, including any rush, repeats.</summary>
+    /// <summary>Value requested over the refill of the token bucket or quota, including netted inflows, or 0 without
+    /// one. Above 100 %, any bucket runs dry if the demand of the horizon, including any rush, repeats.</summary>
     [DisplayName("share of the refill used")]
     [Goal(MeasureGoal.Scalability)]
     [Bounds(0)] public Lane<Fraction> RefillUsed { get; } = Lane.Output<Fraction>(0, Aggregation.Mean);
@@ -458,11 +487,8 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
     {
         if (where.Any)
         {
-            // The first thief chooses its moment, so honest transfers have not used up the daily limit.
-            var whole = p.Limits.HasGovernor ? p.Limits.DailyLimit.Value : OutflowLimit.Unlimited;
-            var daily = Vec.Select(LossRate[i] > 0, Vec.Min(OutflowLimit.DailyAllowance(i), whole), whole);
             var amount = Vec.Select(claim >= (1 - 1e-9) * MaxTheft(i), Locked[i], claim);
-            FalseMessages.Accept(i, where, isStaged, amount, daily);
+            FalseMessages.Accept(i, where, isStaged, amount, OutflowLimit.GetThiefsAllowance(i, !(LossRate[i] > 0)));
         }
     }
 
@@ -499,6 +525,7 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
         Locked[i] += arrived;
         Minted[i] += arrived;
         Entered[i] += arrived;
+        var netted = OutflowLimit.NettedInflow > 0 ? OutflowLimit.RecordInflow(i, arrived * p.NettedShare) : 0;
         var openingQueue = Ready[i] + AwaitingLimiter[i];
         Ready[i] += Large.RemoveExpired(i);
         var demand = WithdrawalDemand.Draw(tick, i, GetDemandMultiple(tick, i), arrivals.Uniform1);
@@ -510,9 +537,9 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
         var notHeld = requested - large;
         Enqueue(i, notHeld, large);
         var joined = Vec.Max(Ready[i] + AwaitingLimiter[i] - openingQueue, 0);
-        Mask fitsBucket = p.Transfers is not null || OutflowLimit.MaxBucketOutflow(0) >= p.TransferSize;
+        Mask fitsBucket = p.Transfers is not null || p.Limits.LargestTransfer >= p.TransferSize;
         var recorded = Vec.Where(up, (byUsers - large) * demand.RecordedShare);
-        var burstWait = MeetBurst(tick, i, openingQueue, joined, recorded);
+        var burstWait = MeetBurst(tick, i, openingQueue + netted, joined - netted, recorded);
         var lacksFunds = Pay(i, up & fitsBucket, notHeld, Vec.Min(stallAge * (1 / tick.Seconds), 1));
         var reorgLoss = Confirmations.ApplyReorg(i, up, Locked[i]);
         RealiseLoss(i, reorgLoss);
@@ -520,9 +547,9 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
 
         HasHaltBacklog[i] = !ChainIsUp[i] | (HasHaltBacklog[i] & (Ready[i] + AwaitingLimiter[i] > 0));
         UsualRollupFinality[i] = Vec.Select(isRunning & !HasHaltBacklog[i], RollupFinality[i], UsualRollupFinality[i]);
-        var capacity = OutflowLimit.MaxBucketOutflow(0);
+        var capacity = p.Limits.HasBucket ? p.Limits.BucketCapacity : OutflowLimit.Unlimited;
         var allowance = p.Limits.HasBucket ? OutflowLimit.Tokens[i] : capacity;
-        var service = new Waits.Service(allowance, capacity, p.Limits.BucketRate)
+        var service = new Waits.Service(allowance, capacity, OutflowLimit.RefillRate)
         {
             TransitTime = Confirmations.GetUsualTime(i) + UsualRollupFinality[i] + verificationTime,
             IsStopped = !isRunning | !fitsBucket | lacksFunds,
@@ -576,9 +603,14 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
             var minWait = hold.MinWait + GetGovernorWait(i);
             hold = new Waits.Hold(minWait, held, WithdrawalDemand.LargeShare, HoldHours * Hour);
         }
+        else if (p.Limits.HasQuota)
+        {
+            hold = hold with { MinWait = hold.MinWait + OutflowLimit.GetQuotaWait(i, demand.Queue) };
+        }
 
         var waits = Waits.Step(tick, i, demand, service, hold);
-        RefillUsed[i] = p.Limits.HasBucket ? demand.Requested / Math.Max(p.Limits.BucketRate * tick.Seconds, 1e-9) : 0;
+        var refill = OutflowLimit.RefillRate * tick.Seconds;
+        RefillUsed[i] = p.Limits.HasBucket || p.Limits.HasQuota ? demand.Requested / Math.Max(refill, 1e-9) : 0;
         Held[i] = Large.Sum[i];
         Queue[i] = demand.Queue + Held[i] + Senders.SentExcess[i];
 
@@ -593,6 +625,8 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
     }
 
     /// <summary>Discards the refill that came too early for recorded transfers. Returns their longest wait.</summary>
+    /// <remarks>The bucket already has the netted inflow, so the caller moves it from the start into the tick.
+    /// </remarks>
     private Vec MeetBurst(in Tick tick, int i, Vec openingQueue, Vec joined, Vec recorded)
     {
         if (!p.Limits.HasBucket || p.Transfers is null)
@@ -604,19 +638,22 @@ public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : 
         var deficit = capacity - OutflowLimit.BucketAllowance(i, time: 0, tick.Seconds) + openingQueue;
         var burst = WithdrawalDemand.FollowBucket(tick, i, deficit, recorded, joined - recorded);
         OutflowLimit.Tokens[i] -= burst.LostRefill;
-        return Vec.Clamp((burst.PeakDeficit - capacity) / Math.Max(p.Limits.BucketRate, 1e-9), 0, Tick.SecondsPerYear);
+        var wait = (burst.PeakDeficit - capacity) / Math.Max(OutflowLimit.RefillRate, 1e-9);
+        return Vec.Clamp(wait, 0, Tick.SecondsPerYear);
     }
 
     /// <summary>Returns the time until the governor releases the last transfer in its queue.</summary>
     private Vec GetGovernorWait(int i)
     {
         var ahead = AwaitingLimiter[i] - OutflowLimit.DailyAllowance(i);
-        var notOverdue = RecentRequests.Sum[i];
+        var overdraft = Vec.Where(ahead > 0, OutflowLimit.GetOverdraft(i));
+        var notOverdue = RecentRequests.Sum[i] + overdraft;
+        ahead += overdraft;
         var hours = Vec.Zero;
         for (var age = HoldHours; age > 0 && (ahead > 0).Any; age--)
         {
             // In each hour, old payments stop counting against the limit, and old requests bypass it.
-            var freed = OutflowLimit.Counted.Hours[age, i];
+            var freed = OutflowLimit.GetFreed(age, i);
             hours += Vec.Where(ahead > 0, Vec.Select(freed > ahead, ahead / freed, 1));
             notOverdue -= RecentRequests.Hours[age, i];
             ahead = Vec.Min(ahead, notOverdue) - freed;

@@ -6,12 +6,14 @@ namespace ScenarioGrid.Models.Bridges.Parts;
 /// <remarks>
 /// <para>
 /// Lying nodes, corrupt validators, an unrefuted claim and a forged proof all vouch for any number of transfers, and
-/// those stay valid. A token bucket binds the thief throughout. A governor gives dailyLimit at once, and releases the
-/// transfers that it holds after 24 hours, unless the bridge has paused by then. With the value held V:
+/// those stay valid. A token bucket or a quota binds the thief throughout. A governor gives its allowance at once, and
+/// releases the transfers that it holds after 24 hours, unless the bridge has paused by then. With the value held V,
+/// the time t = detectionTime + responseTime, and the netted inflow n per second:
 /// </para>
 /// <code>
 /// P(late)   = exp(-(24 h - responseTime) / detectionTime)             at most 1
-/// early     = min(V, dailyLimit, bucket after detectionTime + responseTime)
+/// allowance = dailyLimit + max(n - outflow that is not large, 0) * 24 h
+/// early     = min(V, allowance + n * min(t, 24 h), bucket or quota after t)
 /// late      = min(V, bucket after detectionTime + max(24 h, responseTime))
 /// mean loss = early + P(late) * (late - early)                        without a governor, early
 /// </code>
@@ -26,11 +28,12 @@ public sealed class FalseMessages(OutflowLimitParameters limits, DetectionParame
         : 0;
 
     private readonly double _earlyLimit = Math.Min(
-        limits.GetBucketOutflow(detection.DetectionTime + detection.ResponseTime),
-        limits.HasGovernor ? limits.DailyLimit : OutflowLimit.Unlimited);
+        limits.GetContractOutflow(detection.DetectionTime + detection.ResponseTime),
+        limits.OpeningDailyAllowance
+            + limits.NettedInflow * Math.Min(detection.DetectionTime + detection.ResponseTime, Hold));
 
     private readonly double _lateLimit =
-        limits.GetBucketOutflow(detection.DetectionTime + Math.Max(Hold, detection.ResponseTime));
+        limits.GetContractOutflow(detection.DetectionTime + Math.Max(Hold, detection.ResponseTime));
 
     /// <summary>True while a thief has accepted messages.</summary>
     public FlagLane HasFalseMessages { get; } = FlagLane.State();
@@ -84,7 +87,8 @@ public sealed class FalseMessages(OutflowLimitParameters limits, DetectionParame
     {
         var stolen = Vec.Where(HasFalseMessages[i], outcome.Stolen);
         UnpaidMessages[i] = Vec.Max(UnpaidMessages[i] - stolen, 0);
-        UnheldMessages[i] = Vec.Max(UnheldMessages[i] - stolen, 0);
+        var inflow = Vec.Where(HasFalseMessages[i], limits.NettedInflow * tick.Seconds);
+        UnheldMessages[i] = Vec.Max(UnheldMessages[i] + inflow - stolen, 0);
         MessageHold[i] -= Vec.Where(HasFalseMessages[i], tick.Seconds);
         HasFalseMessages[i] &= !outcome.IsStopped;
     }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Kernel.Inputs;
+using ScenarioGrid.Models.Parts.Custody;
 
 namespace ScenarioGrid.Models.Bridges.Parts;
 
@@ -24,11 +25,10 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
     /// <summary>The most arrivals that a bucket follows in a tick. More rows arrive in groups.</summary>
     private const int MaxArrivals = 64;
 
-    private readonly TransferRecord? _large =
-        p.Limits.HasGovernor ? p.Transfers?.Filter(row => row.Amount * p.RecordScale >= p.LargeTransfer) : null;
+    private readonly TransferRecord? _large = p.FindLargeTransfers();
 
     private readonly double[]? _openingDeficits = p.Limits.HasBucket && p.Transfers is { } transfers
-        ? FindOpeningDeficits(transfers, p.RecordScale, p.Limits.BucketRate)
+        ? FindOpeningDeficits(transfers, p.RecordScale, p.NettingLimits.RefillRate)
         : null;
 
     /// <summary>Time in the record at which the path starts.</summary>
@@ -37,11 +37,19 @@ public sealed class WithdrawalDemand(EscrowParameters p) : Part
     /// <summary>Mean share of the requested value that a governor holds.</summary>
     public double LargeShare => _large?.Total / p.Transfers?.Total ?? p.LargeShare.Value;
 
-    /// <summary>Returns the longest tick at which a replay resolves the waits at an outflow limit.</summary>
-    public IEnumerable<TickLimit> GetTickLimits() =>
-        p.Transfers is not null && (p.Limits.HasBucket || p.Limits.HasGovernor)
-            ? [new(3600, "a longer tick hides the queue of a recorded burst")]
-            : [];
+    /// <summary>Returns the longest ticks that resolve the waits at an outflow limit.</summary>
+    public IEnumerable<TickLimit> GetTickLimits()
+    {
+        if (p.Transfers is not null && p.Limits.Limit != Limiter.None)
+        {
+            yield return new(3600, "a longer tick hides the queue of a recorded burst");
+        }
+
+        if (p.Limits.HasQuota)
+        {
+            yield return new(p.Limits.QuotaPeriod / 6, "a queue builds and is paid within each period of the quota");
+        }
+    }
 
     /// <summary>Chooses the day on which each path starts.</summary>
     public void Start(in Tick tick, int i)

@@ -16,8 +16,17 @@ public sealed class DayWindow : Part
 
     private double _overflowShare;
 
+    /// <summary>Creates an empty window.</summary>
+    public DayWindow()
+        : this(isUsed: true)
+    {
+    }
+
+    /// <summary>Creates an empty window. One to which nothing is ever added needs no hourly buckets.</summary>
+    internal DayWindow(bool isUsed) => Hours = new(isUsed ? Buckets : 1);
+
     /// <summary>Amounts added in the current hour and in each of the previous 24.</summary>
-    public RingBuffer<Usd> Hours { get; } = new(Buckets);
+    public RingBuffer<Usd> Hours { get; }
 
     /// <summary>Sum of all hourly buckets.</summary>
     public Lane<Usd> Sum { get; } = Lane.State<Usd>();

@@ -49,11 +49,41 @@ public class OutflowLimitTests
             }
         });
 
+    [Theory]
+    [InlineData(Limiter.Quota, 6)]
+    [InlineData(Limiter.Quota, 24)]
+    [InlineData(Limiter.Governor, 25)]
+    public void A_limit_releases_its_size_plus_the_inflow_of_its_window(Limiter limiter, int hours) =>
+        Gen.Select(Gen.Int[0, 900], Gen.Int[0, 300]).Array[24, 72].Sample(flows =>
+        {
+            // Axelar and IBC accept a transfer while outflow <= inflow + limit in the period. Wormhole's window slides.
+            var limits = new OutflowLimitParameters
+            {
+                Limit = limiter, DailyLimit = new(1000), Quota = new(1000), QuotaPeriod = new(hours * 3600),
+                NettedInflow = 1,
+            };
+            var sender = new Sender(limits);
+            var harness = new Harness(sender, seconds: 3600).Start();
+            var netOutflow = new double[flows.Length];
+            foreach (var (hour, (requested, arriving)) in flows.Index())
+            {
+                var first = limiter == Limiter.Quota ? hour / hours * hours : Math.Max(hour + 1 - hours, 0);
+                var expected = Math.Clamp(1000 + arriving - netOutflow[first..hour].Sum(), 0, requested);
+                sender.Requested = requested;
+                sender.Arriving = arriving;
+                harness.Step();
+                Assert.Equal(expected, sender.Released, 1e-6);
+                netOutflow[hour] = expected - arriving;
+            }
+        });
+
     private sealed class Sender(OutflowLimitParameters p) : Component
     {
         public OutflowLimit Limit { get; } = new(p);
 
         public double Requested { get; set; }
+
+        public double Arriving { get; set; }
 
         public double Released { get; private set; }
 
@@ -62,6 +92,7 @@ public class OutflowLimitTests
         protected override void Step(in Tick tick, int i)
         {
             Limit.Refill(i);
+            Limit.RecordInflow(i, Arriving);
             var released = Vec.Min(Requested, Vec.Min(Limit.Tokens[i], Limit.DailyAllowance(i)));
             Limit.RecordOutflow(i, released);
             Limit.Take(i, released);
