@@ -30,7 +30,7 @@ public static class AttackCoverage
         var swept =
             from axis in campaign.Sweep.Axes.SelectMany(axis => axis.Members)
             where axis.Target == AxisTarget.Slot
-            from target in axis.LevelLabels ?? []
+            from target in (axis.LevelLabels ?? []).Concat(axis.ExtraLabels.Values)
             select (Target: target, User: axis.Owner);
         var users = named.Concat(swept).ToLookup(use => use.Target, use => use.User);
 

@@ -1,14 +1,29 @@
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Campaigns;
 
 /// <summary>The instance that a configuration or stress case puts in a slot of another instance.</summary>
 /// <param name="Owner">The name of the instance that has the slot.</param>
 /// <param name="Slot">The name of the slot.</param>
-/// <param name="Instance">The name of the instance that is put in the slot.</param>
-internal sealed record SlotAssignment(string Owner, string Slot, string Instance);
+/// <param name="Instance">The name of the instance that is put in the slot, or null to leave it empty.</param>
+internal sealed record SlotAssignment(string Owner, string Slot, string? Instance)
+{
+    /// <summary>The level as a campaign file writes it.</summary>
+    public string Level => Instance ?? Quantity.NoneText;
+
+    /// <summary>Returns the assignments that a value of a slot's axis makes, one for each member.</summary>
+    /// <param name="axis">The axis.</param>
+    /// <param name="value">The position of an instance. The one after the last stands for none.</param>
+    /// <param name="instances">The instances in tick order.</param>
+    public static IEnumerable<SlotAssignment> List(Axis axis, double value, IReadOnlyList<InstanceSpec> instances)
+    {
+        var name = instances.ElementAtOrDefault((int)value)?.Name;
+        return (axis.Group ?? [axis]).Select(member => new SlotAssignment(member.Owner, member.Field, name));
+    }
+}
 
 /// <summary>
 /// The resolver of slot references. <c>vaults.oracle</c> refers to the instance in the slot <c>oracle</c> of
@@ -61,13 +76,17 @@ internal static class SlotNames
         foreach (var (owner, slot, target) in swept)
         {
             var at = Array.FindIndex(declared, i => i.Name == owner);
-            declared[at] = declared[at] with
+            var slots = new Dictionary<string, IReadOnlyList<string>>(declared[at].Slots, StringComparer.Ordinal);
+            if (target is null)
             {
-                Slots = new Dictionary<string, IReadOnlyList<string>>(declared[at].Slots, StringComparer.Ordinal)
-                {
-                    [slot] = [target],
-                },
-            };
+                slots.Remove(slot);
+            }
+            else
+            {
+                slots[slot] = [target];
+            }
+
+            declared[at] = declared[at] with { Slots = slots };
         }
 
         string ResolveName(string name) =>

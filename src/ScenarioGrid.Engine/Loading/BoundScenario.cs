@@ -1,6 +1,7 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -37,15 +38,19 @@ internal sealed record BoundScenario(
         AxisTarget.Instance => Instances.First(i => i.Name == axis.Owner).Kind.Parameters[axis.Parameter],
         AxisTarget.Shock => Shocks.First(s => s.Name == axis.Owner).Kind.Parameters[axis.Parameter],
         AxisTarget.Correlation => CorrelationBinder.Parameter,
-        AxisTarget.Slot => GetSlotParameter(axis.Field),
-        AxisTarget.SlotParameter => axis.Setting!,
+        AxisTarget.Slot or AxisTarget.SlotParameter => axis.Setting!,
         _ => StressBinder.GetFieldParameter(axis.Parameter),
     };
 
-    /// <summary>Describes a slot as a parameter whose choices are the instances in tick order.</summary>
-    public ParameterInfo GetSlotParameter(string slot) => new(
-        slot, Unit: null, Low: 0, High: Instances.Count - 1, IsInteger: true,
-        Choices: [.. Instances.Select(i => i.Name)], Default: 0, Property: null!);
+    /// <summary>Describes a slot as a parameter whose choices are the instances in tick order, and then none.</summary>
+    /// <remarks>A required slot lacks the last choice. So does any slot if an instance has that name.</remarks>
+    public ParameterInfo GetSlotParameter(SlotInfo slot)
+    {
+        string[] choices = [.. Instances.Select(i => i.Name).Union(slot.Required ? [] : [Quantity.NoneText])];
+        return new(
+            slot.Name, Unit: null, Low: 0, High: choices.Length - 1, IsInteger: true, choices, Default: 0,
+            Property: null!);
+    }
 
     /// <summary>Returns the base-case value of the setting that an axis varies.</summary>
     public double GetBaseValue(Axis axis) => axis.Target switch
@@ -57,14 +62,19 @@ internal sealed record BoundScenario(
         AxisTarget.Correlation => Correlations[axis.Parameter].Value,
         AxisTarget.Substitute => axis.Parameter,
         AxisTarget.SlotParameter => SlotNames.Find(Instances, axis.Owner)!.Values[axis.Parameter],
-        AxisTarget.Slot => Instances.Index()
-            .First(i => i.Item.Name == Instances.First(o => o.Name == axis.Owner).Slots[axis.Field][0]).Index,
+        AxisTarget.Slot => FindOccupant(axis),
         _ => GetTime(axis.Owner).Field(axis.Parameter),
     };
 
     /// <summary>Returns a member to which the base value of its group does not apply, or null.</summary>
     public Axis? FindDifferingMember(Axis axis) =>
         axis.Group?.FirstOrDefault(member => GetBaseValue(member) / member.Factor != GetBaseValue(axis));
+
+    private int FindOccupant(Axis slot)
+    {
+        var name = Instances.First(owner => owner.Name == slot.Owner).Slots.GetValueOrDefault(slot.Field)?[0];
+        return Instances.TakeWhile(instance => instance.Name != name).Count();
+    }
 
     private StressTime GetTime(string name) =>
         Shocks.FirstOrDefault(s => s.Name == name)?.Time

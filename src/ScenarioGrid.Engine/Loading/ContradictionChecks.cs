@@ -58,8 +58,7 @@ internal static class ContradictionChecks
     {
         var byTarget = Axis.Assign(axes, settings).ToLookup(setting => setting.Axis.Target);
         var slots = byTarget[AxisTarget.Slot]
-            .Select(slot => new SlotAssignment(slot.Axis.Owner, slot.Axis.Field, instances[(int)slot.Value].Name))
-            .ToList();
+            .SelectMany(slot => SlotAssignment.List(slot.Axis, slot.Value, instances)).ToList();
         var wired = slots.Count > 0 ? SlotNames.Resolve(instances, slots) : instances;
         var views = WiredInstance.Connect(wired);
         foreach (var (axis, value) in byTarget[AxisTarget.Instance].Concat(byTarget[AxisTarget.SlotParameter]))

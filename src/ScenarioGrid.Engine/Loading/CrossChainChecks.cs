@@ -13,15 +13,12 @@ internal static class CrossChainChecks
     /// <summary>Checks the base case and every instance that a configuration or stress case puts in a slot.</summary>
     public static void Warn(BoundScenario system, IEnumerable<Axis> axes, DiagnosticBag problems)
     {
-        IEnumerable<SlotAssignment> Assign(Axis axis, string name) =>
-            axis.Members.Select(member => new SlotAssignment(member.Owner, member.Field, name));
-
         var variants =
             from axis in axes
             where axis.Target == AxisTarget.Slot
             from level in Enumerable.Range(0, axis.Levels)
-            let name = system.Instances[(int)axis.Value(level)].Name
-            select SlotNames.Resolve(system.Instances, [.. Assign(axis, name)]);
+            let assignments = SlotAssignment.List(axis, axis.Value(level), system.Instances)
+            select SlotNames.Resolve(system.Instances, [.. assignments]);
         var trades = variants.Prepend(system.Instances).SelectMany(FindCrossChainTrades).Distinct();
         foreach (var (trader, traderChain, venue, venueChain) in trades)
         {

@@ -21,6 +21,9 @@ internal sealed class GroupResolver(IEnumerable<string> instances, DiagnosticBag
 
     private bool IsExhausted => _members > MaxMembers || _comparisons > MaxComparisons;
 
+    /// <summary>Returns true if the campaign declares an instance of this name.</summary>
+    public bool IsDeclared(string name) => Array.BinarySearch(_instances, name, StringComparer.Ordinal) >= 0;
+
     /// <summary>Returns a name for each member, in ordinal order, or none after reporting an error.</summary>
     /// <param name="at">The location of errors.</param>
     /// <param name="name">A name such as "pool-*.fee". One without a pattern is returned unchanged.</param>

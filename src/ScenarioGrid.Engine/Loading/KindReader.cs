@@ -210,7 +210,7 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
         var slots = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         foreach (var slot in kind.Slots)
         {
-            if (!map.TryGetNested(slot.Name, out var node))
+            if (!map.TryGetNested(slot.Name, out var node) || IsLeftEmpty(node, slot, groups))
             {
                 if (slot.Required && !_explained.Contains(map))
                 {
@@ -262,6 +262,9 @@ internal sealed class KindReader(KeyReader keys, ValueReader values)
 
         return slots.AsReadOnly();
     }
+
+    private static bool IsLeftEmpty(SpecNode node, SlotInfo slot, GroupResolver groups) =>
+        node is SpecScalar { Text: Quantity.NoneText } && !slot.IsList && !groups.IsDeclared(Quantity.NoneText);
 
     private List<string> ReadNames(string slot, IReadOnlyList<SpecNode> nodes)
     {

@@ -127,9 +127,9 @@ internal sealed class SettingFinder(BoundScenario system, DiagnosticBag problems
     {
         var written = system.Instances.First(i => i.Name == owner).DeclaredSlots.GetValueOrDefault(slot.Name, []);
         var reference = written.FirstOrDefault(n => n.Contains('.', StringComparison.Ordinal));
-        if (!slot.IsList && written.Count > 0 && reference is null)
+        if (!slot.IsList && reference is null && (written.Count > 0 || !slot.Required))
         {
-            return new ResolvedSetting(AxisTarget.Slot, owner, 0, system.GetSlotParameter(slot.Name));
+            return new ResolvedSetting(AxisTarget.Slot, owner, 0, system.GetSlotParameter(slot));
         }
 
         var message = (slot.IsList, reference) switch

@@ -79,7 +79,7 @@ internal sealed class SlotChecks(
         (int)Math.Min(slotAxes.Aggregate(1.0, (product, axis) => product * axis.Levels), MaxCombinations);
 
     private static string Describe(SlotAssignment[] assignments) =>
-        string.Join(" and ", assignments.Select(n => $"{n.Owner}.{n.Slot} = {n.Instance}"));
+        string.Join(" and ", assignments.Select(n => $"{n.Owner}.{n.Slot} = {n.Level}"));
 
     /// <summary>Finds the node that declares one of the assignments, or else returns the root.</summary>
     private static SpecNode FindLocation(SpecMap root, SlotAssignment[] assignments)
@@ -96,11 +96,11 @@ internal sealed class SlotChecks(
             SpecScalar scalar when key.Length == 0 && scalar.Text == name => [scalar],
             _ => [],
         };
-        return assignments.SelectMany(n => FindNodes(root, $"{n.Owner}.{n.Slot}", n.Instance)).FirstOrDefault(root);
+        return assignments.SelectMany(n => FindNodes(root, $"{n.Owner}.{n.Slot}", n.Level)).FirstOrDefault(root);
     }
 
     private IEnumerable<SlotAssignment> GetAssignments(Axis axis, double value) =>
-        axis.Members.Select(member => new SlotAssignment(member.Owner, axis.Field, system.Instances[(int)value].Name));
+        SlotAssignment.List(axis, value, system.Instances);
 
     private SlotAssignment[] GetCombination(Axis[] axes, int rest) => [.. axes.SelectMany(axis =>
     {
@@ -118,11 +118,42 @@ internal sealed class SlotChecks(
         var shockErrors = system.Shocks.SelectMany(s => s.Targets.SelectMany(target =>
             FindMissingPort(wired, target, s.Kind.Shock!.StressInput, s.Name, p => p.Kind == LaneKind.StressInput)));
         var measureErrors = measures.Where(m => m.Slot is not null).SelectMany(m => FindMissingMeasure(wired, m));
+
+        // A parameter of a slot's instance has no effect in a configuration that leaves the slot empty.
         var parameterErrors = _slotParameterAxes.SelectMany(
-            a => FindParameterErrors(a, SlotNames.Find(wired, a.Owner)!));
-        var errors = wiringErrors.Concat(FindDuplicateTargets(wired)).Concat(shockErrors).Concat(measureErrors)
+            a => SlotNames.Find(wired, a.Owner) is { } occupant ? FindParameterErrors(a, occupant) : []);
+        var errors = FindEmptySlotErrors(wired, assignments).Concat(wiringErrors)
+            .Concat(FindDuplicateTargets(wired)).Concat(shockErrors).Concat(measureErrors)
             .Concat(parameterErrors).Concat(FindSubstitutionErrors(wired)).Concat(FindReferenceErrors(wired));
         return errors.Select(error => ((string, string)?)error).FirstOrDefault();
+    }
+
+    /// <summary>Finds the instances that need a slot which is left empty, as their own or through a reference.
+    /// </summary>
+    private static IEnumerable<(string Code, string Message)> FindEmptySlotErrors(
+        IReadOnlyList<InstanceSpec> wired, SlotAssignment[] assignments)
+    {
+        if (Array.TrueForAll(assignments, assignment => assignment.Instance is not null))
+        {
+            yield break;
+        }
+
+        foreach (var instance in wired)
+        {
+            foreach (var needed in instance.Kind.RequiredSlotGroups.Where(n => !n.Any(instance.Slots.ContainsKey)))
+            {
+                yield return ("MISSING_KEY", $"{instance.Name} needs {string.Join(" or ", needed)}; keep one of them");
+            }
+
+            foreach (var (slot, names) in instance.Slots)
+            {
+                if (names.FirstOrDefault(name => SlotNames.Find(wired, name) is null) is { } reference)
+                {
+                    yield return ("UNKNOWN_REF",
+                        $"{instance.Name}.{slot} refers to {reference}, which is then empty; name an instance there");
+                }
+            }
+        }
     }
 
     private IEnumerable<(string Code, string Message)> FindSubstitutionErrors(IReadOnlyList<InstanceSpec> wired) =>

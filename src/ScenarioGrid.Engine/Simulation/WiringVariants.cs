@@ -6,8 +6,8 @@ using ScenarioGrid.Kernel.Components;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>
-/// The wiring of instances for each cell and stress case. It varies because a sweep can assign a different instance to
-/// a slot, and a stress case can substitute one instance for another.
+/// The wiring of instances for each cell and stress case. It varies because a sweep can assign a different instance or
+/// none to a slot, and a stress case can substitute one instance for another.
 /// </summary>
 public sealed class WiringVariants
 {
@@ -32,8 +32,7 @@ public sealed class WiringVariants
             ? loaded
             : new Wiring(_instances, withoutFeedback);
         _substitutionAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Substitute)];
-        _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)
-            .SelectMany(a => a.Item.Members, (a, member) => (a.Index, member))];
+        _slotAxes = [.. axes.Index().Where(a => a.Item.Target == AxisTarget.Slot)];
     }
 
     /// <summary>The wiring as declared in the campaign file.</summary>
@@ -135,7 +134,7 @@ public sealed class WiringVariants
     private Variant GetVariant(double[] settings)
     {
         SlotAssignment[] slots = [.. _slotAxes.Where(a => a.Position < settings.Length)
-            .Select(a => new SlotAssignment(a.Axis.Owner, a.Axis.Field, _instances[(int)settings[a.Position]].Name))];
+            .SelectMany(a => SlotAssignment.List(a.Axis, settings[a.Position], _instances))];
         (string Replaced, string By)[] substitutions = [.. GetSubstitutions(settings)];
         if (slots.Length + substitutions.Length == 0)
         {

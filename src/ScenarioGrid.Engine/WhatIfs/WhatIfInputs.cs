@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ParameterInfo = ScenarioGrid.Kernel.Components.ParameterInfo;
 
 namespace ScenarioGrid.Engine.WhatIfs;
@@ -169,7 +170,8 @@ public sealed class WhatIfInputs
         var choices = axis.Setting is { } parameter ? GetChoices(parameter) : [];
         if (axis.Target == AxisTarget.Slot)
         {
-            choices = [.. (axis.LevelLabels ?? []).Union(axis.ExtraLabels.Values)];
+            var none = choices.Where(choice => choice == Quantity.NoneText);
+            choices = [.. (axis.LevelLabels ?? []).Union(axis.ExtraLabels.Values).Union(none)];
         }
 
         var highestSwept = axis.IsSwept ? axis.Bounds.High : 0;
