@@ -114,8 +114,11 @@ class Run:
 
     @property
     def losses(self) -> pd.DataFrame:
-        """One row per loss of an instance and named case, in today's and the reported configuration."""
-        rows = self._whole.get("lossesByCase") or self.report["losses"]
+        """One row per loss of an instance and named case, in today's and the reported configuration.
+
+        Several named cases are followed by ``(calm)``, which has no stress, unless one of them has none.
+        """
+        rows = (self._whole.get("lossesByCase") or self.report["losses"]) + self.report.get("calmLosses", [])
         return pd.DataFrame(rows, columns=["cell", "instance", "type", "case", "mean", "es99", "share"])
 
     @property

@@ -9,7 +9,8 @@ namespace ScenarioGrid.Analysis.Attribution;
 
 /// <summary>
 /// Simulates the reported cells again to obtain their time series, the effect of their liquidation feedback loops
-/// (<see cref="FeedbackAttribution"/>), their cost breakdown and their service level (<see cref="ServiceCurve"/>).
+/// (<see cref="FeedbackAttribution"/>), their cost breakdown, their service level (<see cref="ServiceCurve"/>) and
+/// their losses without stress (<see cref="CalmLoss"/>).
 /// </summary>
 public static class DiagnosticReruns
 {
@@ -56,7 +57,7 @@ public static class DiagnosticReruns
     public static DiagnosticResults Run(Campaign campaign, Frontier frontier, ICaseRunner runner)
     {
         var monitored = ServiceMonitor.AddTo(campaign);
-        var requests = CreateRequests(campaign, monitored, frontier).ToArray();
+        Rerun[] requests = [.. CreateRequests(campaign, monitored, frontier), .. RequestCalm(campaign, frontier)];
         runner.BeginStep(WorkMeter.Report);
         var simulated = CellPaths.Simulate([.. requests.Select(r => r.Case)], ScenarioPlan.DefaultBlockPaths, runner);
         Dictionary<long, CellPaths> GetPaths(Purpose purpose) => requests.Zip(simulated)
@@ -79,7 +80,12 @@ public static class DiagnosticReruns
         }
 
         var costs = CompareCosts(campaign, frontier, GetPaths(Purpose.Costs));
-        return new DiagnosticResults([.. series], [.. feedback], costs, curve);
+        var calm = GetPaths(Purpose.Calm);
+        var hasAllCalm = calm.Count > 0 && calm.Count == requests.Count(request => request.Purpose == Purpose.Calm);
+        return new DiagnosticResults([.. series], [.. feedback], costs, curve)
+        {
+            CalmLosses = hasAllCalm ? [.. calm.SelectMany(run => CalmLoss.Read(campaign, run.Key, run.Value))] : null,
+        };
     }
 
     private static IEnumerable<Rerun> CreateRequests(Campaign campaign, Campaign monitored, Frontier frontier)
@@ -107,6 +113,14 @@ public static class DiagnosticReruns
         return withImpact
             .Concat(attributed.Select(cell => Create(cell, Purpose.WithoutImpact, loops with { OmitsFeedback = true })))
             .Concat(costed.Select(cell => Create(cell, Purpose.Costs, new(CostBenefit.GetMeasures(campaign)))));
+    }
+
+    private static IEnumerable<Rerun> RequestCalm(Campaign campaign, Frontier frontier)
+    {
+        var cells = CalmLoss.IsNeeded(campaign) ? frontier.FindAssessed(campaign) : [];
+        var paths = Math.Min(campaign.Paths, MaxPaths);
+        return cells.Select(
+            cell => new Rerun(cell.Index, Purpose.Calm, CalmLoss.CreateRequest(campaign, cell.Settings, paths)));
     }
 
     private static CostBenefit[] CompareCosts(Campaign campaign, Frontier frontier, Dictionary<long, CellPaths> paths)
@@ -167,6 +181,7 @@ public static class DiagnosticReruns
         WithImpact,
         WithoutImpact,
         Costs,
+        Calm,
     }
 
     private sealed record Rerun(long Cell, Purpose Purpose, CaseRequest Case);

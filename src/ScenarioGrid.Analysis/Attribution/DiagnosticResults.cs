@@ -13,4 +13,7 @@ public sealed record DiagnosticResults(
 {
     /// <summary>The results if no cell is simulated again.</summary>
     public static DiagnosticResults None { get; } = new([], [], [], null);
+
+    /// <summary>The losses without stress in the assessed cells, or null if they were not simulated.</summary>
+    public IReadOnlyList<CalmLoss>? CalmLosses { get; init; }
 }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
@@ -19,6 +20,9 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
 {
     /// <summary>A loss below one dollar is treated as rounding error.</summary>
     public const double MinLoss = 1;
+
+    /// <summary>The name of the added case without stress. No named case can have it.</summary>
+    public const string CalmCase = "(calm)";
 
     /// <summary>The named case, or an empty text for a scenario without named cases.</summary>
     public string Case { get; private init; } = "";
@@ -54,6 +58,19 @@ public sealed record InstanceLoss(InstanceSpec Instance, PortInfo Port, double M
             };
 
         return [.. measures.Select(m => Read(m.Index, m.Item)).OrderByDescending(loss => loss.Mean)];
+    }
+
+    /// <summary>Returns the losses of a configuration without stress, largest mean first.</summary>
+    internal static IEnumerable<InstanceLoss> RankInCalm(ScenarioPlan plan, long cell, IEnumerable<CalmLoss> losses)
+    {
+        var measures = plan.Campaign.Measures;
+        var instances = plan.WiringVariants.ResolveSlots(plan.Cells.Settings(cell));
+        var bearers = FindBearers(plan, cell).ToHashSet();
+        InstanceLoss Read(CalmLoss loss, MeasureSpec measure) =>
+            new(instances[measure.Instance], measure.Port, loss.Mean, loss.ExpectedShortfall) { Case = CalmCase };
+
+        return losses.Where(loss => loss.Cell == cell && bearers.Contains(measures[loss.Measure].Instance))
+            .Select(loss => Read(loss, measures[loss.Measure])).OrderByDescending(loss => loss.Mean);
     }
 
     /// <summary>Returns the indices of the instances whose losses count in a configuration.</summary>

@@ -65,6 +65,14 @@ public sealed record RunSummary(
     [AddedField]
     public IReadOnlyList<LossByInstance> LossesByCase { get; init; } = [];
 
+    /// <summary>The named case without stress, or else "(calm)". It is null if the run has neither.</summary>
+    [AddedField]
+    public string? CalmCase { get; init; }
+
+    /// <summary>The losses in the added case "(calm)", to which no limit applies.</summary>
+    [AddedField]
+    public IReadOnlyList<LossByInstance> CalmLosses { get; init; } = [];
+
     /// <summary>What the sweep says about its whole grid, or null unless it has limits and several settings.</summary>
     [AddedField]
     public GridSummary? Grid { get; init; }

@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Analysis.Selection;
@@ -29,6 +30,7 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         var readings = reported?.Configuration.Limits ?? [];
         var run = data.Assessment;
         LossByInstance[] losses = [.. _compared.SelectMany(ListLosses)];
+        var calm = data.Outcome.Evidence.Reruns?.CalmLosses;
         return new RunSummary(_campaign.Name, run.Reason, run.Current, run.Counts, data.Outcome.Provenance)
         {
             Description = data.Description.Trim(),
@@ -46,6 +48,8 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
             Effects = [.. ListEffects(), .. CompareCapacity()],
             Losses = [.. losses.DistinctBy(loss => (loss.Cell, loss.Measure))],
             LossesByCase = _campaign.NamedCases.Count > 1 ? losses : [],
+            CalmCase = calm is null ? FindStatedCalmCase() : InstanceLoss.CalmCase,
+            CalmLosses = [.. _compared.SelectMany(cell => ListCalmLosses(cell, calm ?? []))],
             Grid = run.Grid,
             Thefts = [.. _compared.SelectMany(cell => TheftSummary.List(data, cell, reader.Horizon.CutsScenario))],
             Configurations = all,
@@ -186,9 +190,18 @@ internal sealed class SummaryBuilder(ReportData data, LimitReader reader)
         return [new ScenarioCase(name, [.. stresses], IsStressCase: true)];
     }
 
-    private IEnumerable<LossByInstance> ListLosses(EvaluatedCell cell)
+    private string? FindStatedCalmCase() =>
+        _campaign.NamedCases.Count > 1 ? CalmLoss.FindStatedCase(_campaign)?.Name : null;
+
+    private IEnumerable<LossByInstance> ListLosses(EvaluatedCell cell) =>
+        DescribeLosses(cell, InstanceLoss.RankInAllCases(data.Plan, data.Results[cell.Index]));
+
+    private IEnumerable<LossByInstance> ListCalmLosses(EvaluatedCell cell, IReadOnlyList<CalmLoss> calm) =>
+        calm.Count == 0 ? [] : DescribeLosses(cell, InstanceLoss.RankInCalm(data.Plan, cell.Index, calm));
+
+    private IEnumerable<LossByInstance> DescribeLosses(EvaluatedCell cell, IEnumerable<InstanceLoss> ranked)
     {
-        var losses = InstanceLoss.RankInAllCases(data.Plan, data.Results[cell.Index]).Where(loss => loss.IsMaterial);
+        var losses = ranked.Where(loss => loss.IsMaterial).ToList();
         var secured = losses.Select(loss => loss.Instance.Name).Distinct()
             .ToDictionary(name => name, name => GetSecured(cell, name));
         double? GetShare(InstanceLoss loss) =>
