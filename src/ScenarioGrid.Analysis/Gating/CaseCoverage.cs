@@ -52,14 +52,14 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
         return untested is null ? null : unlimited with { Subject = untested.Name };
     }
 
-    /// <summary>Returns the bridges whose theft would go unused in a case that limits a lender of their token.
-    /// </summary>
+    /// <summary>Returns the bridges whose theft would go unused in a case that limits a lender of their token, or
+    /// an exchange that takes it as margin.</summary>
     public IEnumerable<UnusedTheft> ListUnusedThefts()
     {
         var thefts =
             from loss in Limited.Where(IsLoss)
             from lender in _system.FindSources(GetOwner(loss))
-            where lender.Kind.Family == Family.Lending
+            where lender.Kind.Family == Family.Lending || PledgeSlots.AreSeparate(lender.Kind)
             from theft in ListThefts(loss.Case, lender)
             select theft;
         return thefts.DistinctBy(theft => (theft.Case, theft.Bridge));
@@ -67,8 +67,10 @@ internal sealed class CaseCoverage(ScenarioPlan plan, double[] settings)
 
     private IEnumerable<UnusedTheft> ListThefts(int namedCase, InstanceSpec lender)
     {
-        var venues = _system.ListUsed(lender)
-            .Where(used => used.Kind.Family is Family.Venues or Family.Balancers or Family.Routes);
+        var connected = PledgeSlots.AreSeparate(lender.Kind)
+            ? _system.ListUsed(lender, WellKnownNames.Slots.CollateralRouter)
+            : _system.ListUsed(lender);
+        var venues = connected.Where(used => used.Kind.Family is Family.Venues or Family.Balancers or Family.Routes);
         var takesPledges = lender.Kind.FindPort("attackCollateral") is not null;
         foreach (var venue in venues)
         {

@@ -80,6 +80,16 @@ internal sealed class FreeCreditReview(CellInspector inspector, RequiredCase req
         return Describe(largest, losses[path] > Negligible ? path : Array.IndexOf(losses, losses.Max()));
     }
 
+    /// <summary>Returns the venue of the token that an oracle prices, or null if it cannot be pledged.</summary>
+    private static string? FindPledgeVenue(InstanceSpec owner, string oracleSlot)
+    {
+        var role = PledgeSlots.GetOracle(owner.Kind);
+        var isPledged = owner.Kind.FindPort(Ports.AttackCollateral) is not null
+            && oracleSlot.StartsWith(role, StringComparison.Ordinal);
+        var routerSlot = oracleSlot.Replace(role, PledgeSlots.GetRouter(owner.Kind), StringComparison.Ordinal);
+        return isPledged && owner.Slots.GetValueOrDefault(routerSlot) is [var venue] ? venue : null;
+    }
+
     private static int FindTailPath(CreditReport report)
     {
         var losses = report[CreditFact.Loss];
@@ -101,9 +111,7 @@ internal sealed class FreeCreditReview(CellInspector inspector, RequiredCase req
         var gap = new OracleGap(owner.Name, owner.Slots[slot][0]);
         var book = owner.Kind.Data.OfType<PositionBook>().FirstOrDefault();
         var asset = (int)report[CreditFact.Asset][path] is >= 0 and var index ? book?.Assets[index].Name : null;
-        var venues = owner.Slots.GetValueOrDefault(
-            slot.Replace("oracle", Slots.Router, StringComparison.Ordinal), []);
-        if (!isStaged && ratio > 1 && venues is [var venue] && owner.Kind.FindPort(Ports.AttackCollateral) is not null)
+        if (!isStaged && ratio > 1 && FindPledgeVenue(owner, slot) is { } venue)
         {
             var first = report[CreditFact.Onset].Where((_, other) => report[CreditFact.Loss][other] > 0).Min();
             gap = gap with

@@ -6,6 +6,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Inputs;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
+using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -53,14 +54,26 @@ internal sealed class FactorBinder(KeyReader keys)
     }
 
     /// <summary>
-    /// Returns the error for an attacker that borrows from a lender without an attack asset, or null.
+    /// Returns the error for an attacker that borrows from a lender or an exchange without an asset to pledge, or null.
     /// </summary>
-    public static string? FindMissingAttackAsset(SlotInfo slot, InstanceSpec lender) =>
-        FindBook(lender.Kind) is { Pricing.AttackAsset: null }
-        && slot.Ports.Any(port => port.Route!.Port == "attackCollateral")
+    public static string? FindMissingAttackAsset(SlotInfo slot, InstanceSpec lender)
+    {
+        if (!slot.Ports.Any(port => port.Route!.Port == Ports.AttackCollateral))
+        {
+            return null;
+        }
+
+        if (PledgeSlots.AreSeparate(lender.Kind) && !lender.Slots.ContainsKey(Slots.CollateralOracle))
+        {
+            return $"{lender.Name} takes only dollars as margin, so no token can be pledged to it; give it a "
+                + $"{Slots.CollateralOracle} and a {Slots.CollateralRouter}, or name a lender";
+        }
+
+        return FindBook(lender.Kind) is { Pricing.AttackAsset: null }
             ? $"{lender.Name} has several assets; name the one that attackers pledge, as '{AttackAsset}: NAME' "
                 + $"in {lender.Name}"
             : null;
+    }
 
     /// <summary>Returns the kind for the factors that an instance names, or null after reporting a problem.</summary>
     /// <param name="instance">The instance.</param>

@@ -186,7 +186,9 @@ internal sealed class WiringChecks(
         IEnumerable<string> Step(IEnumerable<string> names, string slot) => names.SelectMany(name =>
             slot == WellKnownNames.Slots.Market
                 ? FindMarket(name, byName)
-                : SlotNames.Follow(byName[name], slot, byName.GetValueOrDefault));
+                : SlotNames.Follow(byName[name], ChooseSlot(byName[name], slot), byName.GetValueOrDefault));
+        string Describe(string chain, string item) =>
+            string.Join('/', chain.Split('/').Select(step => ChooseSlot(byName[item], step)));
         IEnumerable<string> Follow(IEnumerable<string> start, string[] slots) => slots.Aggregate(start, Step);
 
         foreach (var instance in instances)
@@ -205,11 +207,19 @@ internal sealed class WiringChecks(
             foreach (var (pair, slot, item, one, other) in conflicts.DistinctBy(c => (c.Slot, c.item)))
             {
                 var member = instance.Slots[slot].Count > 1 ? $" for {item}" : "";
+                var first = Describe(pair.First, Follow([instance.Name], pair.First.Split('/')[..1]).First());
                 problems.Add(FindLocation(instance.Name, slot, item), "DIFFERENT_REF",
-                    $"{instance.Name}: {pair.First} is '{one}' but {pair.Second} is '{other}'{member}; "
+                    $"{instance.Name}: {first} is '{one}' but {Describe(pair.Second, item)} is '{other}'{member}; "
                     + "they must be the same");
             }
         }
+    }
+
+    /// <summary>Returns the first slot of a step such as "a|b" that an instance's kind has, or else the last.</summary>
+    private static string ChooseSlot(InstanceSpec owner, string step)
+    {
+        var slots = step.Split('|');
+        return slots[..^1].FirstOrDefault(name => owner.Kind.Slots.Any(slot => slot.Name == name), slots[^1]);
     }
 
     /// <summary>Returns the market of the token that an instance prices or trades, if it has one.</summary>

@@ -184,6 +184,15 @@ public static class WellKnownNames
         /// <summary>The chain on which an instance runs.</summary>
         public const string Chain = "chain";
 
+        /// <summary>The oracle of the token that an exchange takes as margin.</summary>
+        public const string CollateralOracle = "collateralOracle";
+
+        /// <summary>The venue or router at which an exchange sells that token.</summary>
+        public const string CollateralRouter = "collateralRouter";
+
+        /// <summary>The oracle of a lender's collateral or of an exchange's contracts.</summary>
+        public const string Oracle = "oracle";
+
         /// <summary>The market of the token that a component trades or observes.</summary>
         public const string Market = "market";
 

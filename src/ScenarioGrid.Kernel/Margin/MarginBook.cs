@@ -30,6 +30,12 @@ public sealed record MarginBook(IReadOnlyList<MarginMarket> Markets, IReadOnlyLi
     /// <summary>The row of each account, from 0. Accounts beyond the end of this list each have their own.</summary>
     public IReadOnlyList<int> RowOfAccount { get; init; } = [];
 
+    /// <summary>The share of the accounts' token collateral that <see cref="Evaluate"/> counts as equity.</summary>
+    public double CollateralWeight { get; init; } = 1;
+
+    /// <summary>True if any account has posted tokens as margin.</summary>
+    public bool HasTokenCollateral => Accounts.Any(account => account.TokenCollateral > 0);
+
     /// <summary>True if the markets state their own margins.</summary>
     public bool HasTiers => Markets[0].Tiers.Count > 0;
 
@@ -78,7 +84,7 @@ public sealed record MarginBook(IReadOnlyList<MarginMarket> Markets, IReadOnlyLi
     public MarginState Evaluate(MarginAccount account, IReadOnlyList<double>? moves = null)
     {
         ArgumentNullException.ThrowIfNull(account);
-        var equity = account.Equity;
+        var equity = account.Equity - (1 - CollateralWeight) * account.TokenCollateral;
         var total = 0.0;
         var maintenance = 0.0;
         for (var index = 0; index < account.Positions.Count; index++)

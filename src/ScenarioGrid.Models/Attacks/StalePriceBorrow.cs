@@ -49,7 +49,7 @@ namespace ScenarioGrid.Models.Attacks;
 /// </code></example>
 [Component("stale-price-borrow", Family.Attacks)]
 [ShockPhrase("an attacker borrows against an outdated price")]
-[SameInstance("lending/router/market", "venue/market")]
+[SameInstance($"lending/{PledgeSlots.ToRouter}/market", "venue/market")]
 [RequiresAnySlot("lending")]
 [Slot(
     "chain",

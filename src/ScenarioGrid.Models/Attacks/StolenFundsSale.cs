@@ -66,11 +66,14 @@ namespace ScenarioGrid.Models.Attacks;
 [SameInstance("target", "market/bridge")]
 [SameInstance("market", "venue/market")]
 [SameInstance("market", "venue/venues/market")]
-[SameInstance("market", "lenders/router/market")]
-[SameInstance("market", "lenders/router/venues/market")]
+[SameInstance("market", $"lenders/{PledgeSlots.ToRouter}/market")]
+[SameInstance("market", $"lenders/{PledgeSlots.ToRouter}/venues/market")]
 [TokenMatchesBridge]
 [DefaultsToLendersOfToken("lenders")]
-[Slot("lenders", "Lenders to borrow from. The default is all that accept the token. Write [] for none.")]
+[Slot(
+    "lenders",
+    "Lenders and exchanges at which the tokens are pledged. The default is all that accept the token. Write [] for "
+    + "none.")]
 [Slot("market", "Market of the stolen token, which the target must either lock or issue.")]
 [Slot("target", "Bridge or treasury that loses the tokens. This attack does not itself cause the theft.")]
 [Slot("venue", "Venue or router at which the stolen tokens are sold.")]

@@ -247,7 +247,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("target.price");
 
     /// <summary>Price of the lender's oracle, or 0 without a lender.</summary>
-    public Lane<UsdPerToken> LenderPrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", fallback: 0);
+    public Lane<UsdPerToken> LenderPrice { get; } =
+        Lane.Input<UsdPerToken>($"lending/{PledgeSlots.ToOracle}.price", fallback: 0);
 
     /// <summary>Window or time constant of the target oracle.</summary>
     public Lane<Second> OracleWindow { get; } = Lane.Input<Second>("target.window");
@@ -266,7 +267,8 @@ public sealed class TwapManipulation(TwapManipulation.Parameters p) : Attack, IM
     public Lane<Number> OracleRateLimit { get; } = Lane.Input<Number>("target.hourlyLogLimit?", fallback: 0);
 
     /// <summary>Rate limit of the lender's oracle, as a change of the log price per hour. 0 means no limit.</summary>
-    public Lane<Number> LenderRateLimit { get; } = Lane.Input<Number>("lending/oracle.hourlyLogLimit?", fallback: 0);
+    public Lane<Number> LenderRateLimit { get; } =
+        Lane.Input<Number>($"lending/{PledgeSlots.ToOracle}.hourlyLogLimit?", fallback: 0);
 
     /// <summary>True if orders cannot move the venue's spot price beyond its table of depth.</summary>
     public FlagLane IsSpotBounded { get; } = FlagLane.Input(VenueRoute + ".isSpotBounded?", fallback: false);

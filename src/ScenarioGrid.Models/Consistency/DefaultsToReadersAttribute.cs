@@ -13,9 +13,10 @@ internal sealed class DefaultsToReadersAttribute(string slot) : SlotDefaultAttri
     {
         var isAttacked = owner.ListSystem()
             .Any(other => other.Kind.IsAttack && other.GetTargets(WellKnownNames.Slots.Target).Contains(owner));
-        var oracles = candidate.GetTargets("oracle") is [] && isAttacked
-            ? ListSlots(candidate, "oracle").SelectMany(candidate.GetTargets)
-            : candidate.GetTargets("oracle");
+        var role = PledgeSlots.GetOracle(candidate.Kind);
+        var oracles = candidate.GetTargets(role) is [] && isAttacked
+            ? ListSlots(candidate, role).SelectMany(candidate.GetTargets)
+            : candidate.GetTargets(role);
         IEnumerable<IWiredInstance> ListSources(IWiredInstance oracle) => oracle.Kind.Slots
             .SelectMany(source => oracle.GetTargets(source.Name)).Where(source => source.Kind.Stage == Stage.Oracle);
 

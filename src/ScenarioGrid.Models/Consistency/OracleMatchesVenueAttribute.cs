@@ -1,3 +1,4 @@
+using static ScenarioGrid.Kernel.Components.WellKnownNames;
 using static ScenarioGrid.Models.Consistency.WiredAssets;
 
 namespace ScenarioGrid.Models.Consistency;
@@ -7,7 +8,13 @@ internal sealed class OracleMatchesVenueAttribute : ConsistencyRuleAttribute
 {
     public override IEnumerable<(string Key, string Message)> Check(IWiredInstance instance)
     {
-        foreach (var (oracleSlot, routerSlot) in ListSlots(instance, "oracle").Zip(ListSlots(instance, "router")))
+        var pairs = ListSlots(instance, Slots.Oracle).Zip(ListSlots(instance, Slots.Router)).ToList();
+        if (instance.GetTargets(Slots.CollateralOracle).Count > 0)
+        {
+            pairs.Add((Slots.CollateralOracle, Slots.CollateralRouter));
+        }
+
+        foreach (var (oracleSlot, routerSlot) in pairs)
         {
             var errors = FindMarkets(instance, routerSlot).SelectMany(sold => Compare(instance, oracleSlot, sold));
             foreach (var error in errors)

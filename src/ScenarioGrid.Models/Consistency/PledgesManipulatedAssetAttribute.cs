@@ -11,13 +11,14 @@ internal sealed class PledgesManipulatedAssetAttribute : ConsistencyRuleAttribut
     public override IEnumerable<(string Key, string Message)> Check(IWiredInstance instance)
     {
         if (instance.GetTargets(LenderSlot) is not [var lender] || instance.GetTargets("target") is not [var target]
-            || lender.GetTargets("oracle").Contains(target))
+            || lender.GetTargets(PledgeSlots.GetOracle(lender.Kind)).Contains(target))
         {
             yield break;
         }
 
         if (FindMarkets(instance, "target") is [var manipulated, ..]
-            && FindMarkets(lender, "router") is [var collateral, ..] && !ShareUnderlying(manipulated, collateral))
+            && FindMarkets(lender, PledgeSlots.GetRouter(lender.Kind)) is [var collateral, ..]
+            && !ShareUnderlying(manipulated, collateral))
         {
             yield return (LenderSlot,
                 $"{target.Name} prices {manipulated.Name}, but {lender.Name} lends against {collateral.Name}; "

@@ -22,7 +22,7 @@ namespace ScenarioGrid.Models.Margin;
     FactorPricing.RoutersKey,
     "Venue or router of each price factor, at which liquidated positions are closed. Its fee and price impact add "
     + "to the deficit. While it is closed, positions stay open unless a backstop vault takes them over.")]
-internal sealed class MultiMarketPerpetualMargin : Component, IPositionHolder, IDepthClaimant
+internal sealed class MultiMarketPerpetualMargin : Component, IPositionHolder, IDepthClaimant, IClearingHouseOwner
 {
     public MultiMarketPerpetualMargin(PerpetualMargin.Parameters p)
     {

@@ -64,6 +64,10 @@ namespace ScenarioGrid.Models.Margin;
 /// withdrawingAccounts        the largest on each side keep at most max(R, withdrawalMargin * value of the positions)
 /// </code>
 /// <para>
+/// With a collateralOracle and a collateralRouter, margin can be posted in one token. It adds its oracle value less
+/// collateralHaircut to E, and the haircut to R. Liquidations sell it, and attackers can withdraw dollars against it.
+/// </para>
+/// <para>
 /// Source: dYdX v4 (liquidations, insurance fund, deleveraging, launch parameters), Hyperliquid (isolated margin,
 /// ranking, backstop vault), Derive (funding). Traders' leverage and behaviour are assumed.
 /// </para>
@@ -82,6 +86,7 @@ namespace ScenarioGrid.Models.Margin;
     Scope = "Generic model that combines mechanisms of both exchanges. Unlike at Hyperliquid, a full vault still "
         + "pays the deficits of other positions.")]
 [OracleMatchesVenue]
+[TokenMarginIsWired]
 [Slot(
     "oracle",
     "Oracle by which the contracts value the underlying asset. Its lag and errors decide liquidations, but losses "
@@ -97,7 +102,7 @@ namespace ScenarioGrid.Models.Margin;
     "liquidationFee", "marginMode", "leverage", "closePerBlock", "keeperLatency")]
 [MainMeasures("badDebt", "insuranceDraw", "adlLoss", "socialisedLoss", "liquidated")]
 [MultiAsset(typeof(MultiMarketPerpetualMargin))]
-public sealed class PerpetualMargin : Component, IPositionHolder, IDepthClaimant
+public sealed class PerpetualMargin : Component, IPositionHolder, IDepthClaimant, IClearingHouseOwner
 {
     private readonly MarginBook? _positions;
 

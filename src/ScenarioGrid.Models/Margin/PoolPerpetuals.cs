@@ -195,6 +195,11 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
                 yield return ("positions", "a pool has one market, no tiers and only isolated positions; remove the "
                     + "key assets, and give each position its own collateral or equity");
             }
+            else if (Positions is { HasTokenCollateral: true })
+            {
+                yield return ("positions", "a pool takes only dollars as margin; use the kind perpetual-margin, or "
+                    + "skip the column with ignoreColumns: [tokenCollateral] to treat the tokens as dollars");
+            }
             else if (InitialProfit >= Pool)
             {
                 yield return ("pool", FormattableString.Invariant(

@@ -1,6 +1,8 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Attacks;
 using ScenarioGrid.Models.Lending;
+using ScenarioGrid.Models.Margin;
+using static ScenarioGrid.Kernel.Components.WellKnownNames;
 
 namespace ScenarioGrid.Models.Oracles;
 
@@ -49,7 +51,8 @@ internal static class BandRoutes
         };
     }
 
-    /// <summary>Returns the lenders that read a feed, directly or through other oracles.</summary>
+    /// <summary>Returns the lenders and exchanges whose collateral a feed prices, also through other oracles.
+    /// </summary>
     private static IEnumerable<IWiredInstance> FindLenders(IWiredInstance feed)
     {
         List<IWiredInstance> found = [feed];
@@ -61,7 +64,8 @@ internal static class BandRoutes
             }
         }
 
-        return found.Where(reader => reader.Kind.Family == Family.Lending);
+        bool TakesTokens(IWiredInstance reader) => reader.GetTargets(Slots.CollateralOracle).Any(found.Contains);
+        return found.Where(reader => reader.Kind.Family == Family.Lending || TakesTokens(reader));
     }
 
     private static bool IsOracle(IWiredInstance instance) => instance.Kind.Family == Family.Oracles;
@@ -132,12 +136,21 @@ internal static class BandRoutes
             return ListLoans(lender, BookReserves.Get(book));
         }
 
-        var band = FindWidest(ListOracles(lender));
-        if (lender.Start() is not IPairLender { Loans: var loans })
+        var oracles = lender.GetTargets(Slots.CollateralOracle);
+        var band = FindWidest(oracles.Count > 0 ? oracles : ListOracles(lender));
+        var started = lender.Start();
+        if (started is IClearingHouseOwner { ClearingHouse.CollateralPledges: var pledges })
+        {
+            var limit = pledges.BorrowLimit[0][0];
+            var supported = pledges.SupplyRoom[0][0] * pledges.PledgePrice[0][0] * limit;
+            return [new Loan(lender, Math.Min(pledges.Lendable[0][0], supported), limit, band, Band.None)];
+        }
+
+        if (started is not IPairLender { Loans: var loans })
         {
             // A plug-in's lender has no known cash, so its debt stands for the amount that can be borrowed.
             var stated = lender.FindValue("ltv") ?? lender.FindValue("liquidationThreshold");
-            var debt = lender.FindValue("debt") ?? lender.Start()?.GetExposure(loss: null, horizon: 0);
+            var debt = lender.FindValue("debt") ?? started?.GetExposure(loss: null, horizon: 0);
             return [new Loan(lender, debt, stated, band, Band.None)];
         }
 

@@ -1,5 +1,6 @@
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Models.Attacks;
+using ScenarioGrid.Models.Consistency;
 using ScenarioGrid.Models.Parts.Routes;
 
 namespace ScenarioGrid.Models.Oracles;
@@ -69,6 +70,11 @@ internal sealed class ManipulationRoutes
     private static bool Exploits(IWiredInstance attack, IWiredInstance victim) =>
         VictimSlots.Any(slot => EconomicRoutes.Names(attack, slot, victim) && (IsUpward(attack) || slot != LenderSlot));
 
+    /// <summary>Returns true if an oracle values an exchange's contracts, which a pledge does not exploit.</summary>
+    private static bool MarksPositions(PushedReader reader) => PledgeSlots.AreSeparate(reader.Victim.Kind)
+        && WiredAssets.ListSlots(reader.Victim, WellKnownNames.Slots.Oracle)
+            .Any(slot => EconomicRoutes.Names(reader.Victim, slot, reader.Oracle));
+
     private static bool IsUpward(IWiredInstance attack) => attack.FindValue("targetMultiple") > 1;
 
     /// <summary>Returns true if an attack on the oracles that a reader depends on exploits it.</summary>
@@ -127,7 +133,8 @@ internal sealed class ManipulationRoutes
             routes.Add(Describe($"false price {NameReaders(victims)}", quote).WithNote(Defaults));
         }
 
-        var others = _readers.FindAll(reader => !IsQuoted(reader) && !IsStaged(reader) && FindExposure(reader) != 0);
+        bool IsOpen(PushedReader reader) => MarksPositions(reader) || (!IsQuoted(reader) && !IsStaged(reader));
+        var others = _readers.FindAll(reader => IsOpen(reader) && FindExposure(reader) != 0);
         if (others.Count > 0)
         {
             routes.Add(DescribeUnestimated(others));
@@ -186,7 +193,7 @@ internal sealed class ManipulationRoutes
 
     /// <remarks>A lender with several assets has the slot "oracle" only for the asset that attackers pledge.</remarks>
     private Exploit? FindExploit(PushedReader reader) => VictimSlots
-        .Where(_ => EconomicRoutes.Names(reader.Victim, "oracle", reader.Oracle))
+        .Where(_ => EconomicRoutes.Names(reader.Victim, PledgeSlots.GetOracle(reader.Victim.Kind), reader.Oracle))
         .Select(slot => new Exploit(reader, CreateAttack((slot, reader.Victim))))
         .FirstOrDefault(exploit => exploit.Attack.Start() is not null);
 

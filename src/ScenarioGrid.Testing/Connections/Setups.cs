@@ -16,6 +16,8 @@ internal static class Setups
 
     private const string HedgedVault = "tenor: 4d, leverage: 2, strikeDistance: 0";
 
+    private const string TokenMargin = "collateralOracle: auto, collateralRouter: auto, collateralShare: 80 %";
+
     private const string Limiter = "limit: token-bucket, bucketCapacity: 1M USD, bucketRate: 2000 USD/s";
 
     /// <summary>The kinds that fill a required slot, in order of preference.</summary>
@@ -76,6 +78,12 @@ internal static class Setups
         ["service-level/optimistic-bridge"] = Limiter,
         ["service-level/optimistic-rollup"] = "exitCapacity: 2000 USD/s",
         ["service-level/validity-rollup"] = "exitCapacity: 2000 USD/s",
+        ["*.collateralOracle"] = "collateralRouter: auto, collateralShare: 80 %",
+        ["*.collateralRouter"] = "collateralOracle: auto, collateralShare: 80 %",
+        ["optimistic-oracle/perpetual-margin"] = TokenMargin,
+        ["stale-price-borrow/perpetual-margin"] = TokenMargin,
+        ["stolen-funds-sale/perpetual-margin"] = TokenMargin,
+        ["twap-manipulation/perpetual-margin"] = TokenMargin,
         ["*.secondHost"] = "host: auto",
         ["venue-route.second"] = "market: coin",
         ["stolen-funds-sale/council-treasury"] = "market: auto",

@@ -164,7 +164,7 @@ internal sealed class SystemBuilder
     private ComponentKind ChooseKind(SlotInfo slot)
     {
         var accepted = _catalog.Components.Values.Where(kind => Wiring.FitsSlot(kind, slot)).ToList();
-        var wantsOracle = slot.Name == "oracle";
+        var wantsOracle = slot.Name is WellKnownNames.Slots.Oracle or WellKnownNames.Slots.CollateralOracle;
         var preferred = Setups.PreferredKinds.SelectMany(name => accepted.Where(kind => kind.Name == name))
             .Where(kind => !wantsOracle || kind.Stage == Stage.Oracle);
         return preferred.FirstOrDefault() ?? accepted.MinBy(kind => kind.Name, StringComparer.Ordinal)

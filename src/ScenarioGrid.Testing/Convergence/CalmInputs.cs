@@ -49,7 +49,8 @@ internal sealed class CalmInputs(ComponentCatalog catalog)
         // Venues read the backing of a token if it has one, which does not make their usual market a pegged token.
         var ports = kind.Ports.Where(port => port.Route?.Slots.SequenceEqual(slots) == true)
             .Where(port => kind.IsAttack || port.Route!.Port is not ("dilutedBacking" or "fairPrice")).ToArray();
-        var isOracle = slots[^1] is "oracle" or "feed" or "sources";
+        var isOracle = slots[^1] is "feed" or "sources"
+            || slots[^1].EndsWith(WellKnownNames.Slots.Oracle, StringComparison.OrdinalIgnoreCase);
         var sources = catalog.Components.Values.Where(source => ports.Any(port => HasPort(source, port)));
 
         // A feed can be attacked only through venues, and sources are given none.

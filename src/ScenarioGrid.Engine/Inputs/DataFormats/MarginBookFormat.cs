@@ -101,7 +101,10 @@ internal sealed class MarginBookFormat : IDataFormat
             new("liquidatableError", "reduction error, liquidatable value", error.LiquidatableDebt, Fraction.Info),
             new("deficitError", "reduction error, negative equity", error.DebtAboveCollateral, Fraction.Info),
         ];
-        return new DataSummary("book of perpetual positions", [.. counts, markets, .. sides, .. margin, .. reduction])
+        var tokenValue = book.Accounts.Sum(account => account.TokenCollateral);
+        DataFigure[] tokens = tokenValue > 0 ? [new("tokenCollateral", "margin in tokens", tokenValue, Usd.Info)] : [];
+        DataFigure[] figures = [.. counts, markets, .. sides, .. margin, .. tokens, .. reduction];
+        return new DataSummary("book of perpetual positions", figures)
         {
             Warnings = [.. GetWarnings(positions, error)],
         };

@@ -13,7 +13,8 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 /// <code>
 /// long    a deposit of V with the threshold 1 - m, and a debt of V dollars
 /// short   a debt of (1 + m) * V, a deposit of m * V that backs nothing, and a deposit of V dollars
-/// equity  a deposit of dollars
+/// tokens  a deposit of one more asset, without a haircut
+/// equity  a deposit of dollars for the rest
 /// </code>
 /// </remarks>
 internal static class MarginReduction
@@ -29,6 +30,9 @@ internal static class MarginReduction
 
     /// <summary>The threshold of a deposit that counts as equity, but not towards the liquidation limit.</summary>
     private const double NegligibleThreshold = 1e-12;
+
+    /// <summary>The price factor of the collateral token. No market's factor can have this name.</summary>
+    private const string CollateralFactor = "/collateral";
 
     /// <summary>Returns the book with a row for each account, and the error that merging them causes.</summary>
     public static (MarginBook Book, ReductionError Error) Apply(MarginBook book)
@@ -55,11 +59,21 @@ internal static class MarginReduction
     {
         List<string> factors = [BookAsset.DollarFactor, .. book.Markets.Select(market => market.Factor).Distinct()];
         int[] assetOfMarket = [.. book.Markets.Select(market => factors.IndexOf(market.Factor))];
+        if (book.HasTokenCollateral)
+        {
+            factors.Add(CollateralFactor);
+        }
+
         BookAccount Convert(MarginAccount account)
         {
             var holdings = new List<Holding>();
-            var deposit = Math.Max(account.Equity, 0);
-            var debt = Math.Max(-account.Equity, 0);
+            var deposit = Math.Max(account.Equity - account.TokenCollateral, 0);
+            var debt = Math.Max(account.TokenCollateral - account.Equity, 0);
+            if (account.TokenCollateral > 0)
+            {
+                holdings.Add(new Holding(factors.Count - 1, account.TokenCollateral, 0, Threshold: null, Bonus: null));
+            }
+
             foreach (var position in account.Positions)
             {
                 var asset = assetOfMarket[position.Market];

@@ -10,14 +10,18 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 /// <code>
 /// table    = signature, rows, other positions, reconciliation, markets, accounts
 /// market   = name, factor, mark price, cap, tiers
-/// account  = equity, positions
+/// account  = equity, token collateral (since version 2), positions
 /// </code>
 /// <para>Each list starts with its length. All numbers are little-endian. The table contains no account names.</para>
+/// <para>A book without token collateral is written in version 1, so that its hash stays the same.</para>
 /// </remarks>
 internal static class MarginTable
 {
     /// <summary>The bytes of "SGM1" as an integer.</summary>
     private const int Signature = 0x314D4753;
+
+    /// <summary>The bytes of "SGM2" as an integer.</summary>
+    private const int SignatureWithTokens = 0x324D4753;
 
     private const int MaxCount = 100_000_000;
 
@@ -33,7 +37,9 @@ internal static class MarginTable
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes, Encoding.UTF8);
         var (book, otherPositions, reconciliation) = loaded;
-        int[] header = [Signature, book.MaxRows, otherPositions, reconciliation.Compared, reconciliation.Agreeing];
+        var hasTokens = book.HasTokenCollateral;
+        var signature = hasTokens ? SignatureWithTokens : Signature;
+        int[] header = [signature, book.MaxRows, otherPositions, reconciliation.Compared, reconciliation.Agreeing];
         Array.ForEach(header, writer.Write);
         writer.Write(reconciliation.DifferingShare);
         WriteList(writer, book.Markets, market =>
@@ -48,6 +54,11 @@ internal static class MarginTable
         WriteList(writer, book.Accounts, account =>
         {
             writer.Write(account.Equity);
+            if (hasTokens)
+            {
+                writer.Write(account.TokenCollateral);
+            }
+
             WriteList(writer, account.Positions, position =>
             {
                 writer.Write(position.Market);
@@ -65,13 +76,15 @@ internal static class MarginTable
         using var reader = new BinaryReader(new MemoryStream(table.Bytes.ToArray()), Encoding.UTF8);
         try
         {
-            ReadInteger(reader, Signature, Signature);
+            var signature = reader.ReadInt32();
+            Require(signature is Signature or SignatureWithTokens);
+            var hasTokens = signature == SignatureWithTokens;
             var rows = ReadInteger(reader, MarginReduction.MinRows, MarginReduction.MaxRows);
             var otherPositions = ReadInteger(reader, 0, MaxCount);
             var compared = ReadInteger(reader, 0, MaxCount);
             var reconciliation = new Reconciliation(compared, ReadInteger(reader, 0, compared), Read(reader, 0, 1));
             var markets = ReadList(reader, minCount: 1, () => ReadMarket(reader));
-            var accounts = ReadList(reader, minCount: 1, () => ReadAccount(reader, markets.Length));
+            var accounts = ReadList(reader, minCount: 1, () => ReadAccount(reader, markets.Length, hasTokens));
             Require(reader.BaseStream.Position == table.Bytes.Length);
             Require(markets.DistinctBy(market => market.Name).Count() == markets.Length);
             Require(Array.TrueForAll(markets, market => market.Tiers.Count > 0) || markets.Length == 1);
@@ -104,7 +117,7 @@ internal static class MarginTable
         return market;
     }
 
-    private static MarginAccount ReadAccount(BinaryReader reader, int markets)
+    private static MarginAccount ReadAccount(BinaryReader reader, int markets, bool hasTokens)
     {
         MarginPosition ReadPosition()
         {
@@ -114,7 +127,9 @@ internal static class MarginTable
             return new MarginPosition(market, size, Read(reader, MinAmount, MaxAmount));
         }
 
-        return new MarginAccount("", Read(reader, -MaxAmount, MaxAmount), ReadList(reader, minCount: 1, ReadPosition));
+        var equity = Read(reader, -MaxAmount, MaxAmount);
+        var tokens = hasTokens ? Read(reader, 0, MaxAmount) : 0;
+        return new MarginAccount("", equity, ReadList(reader, minCount: 1, ReadPosition)) { TokenCollateral = tokens };
     }
 
     /// <summary>Reads a list. Every item has more than 8 bytes, which bounds the memory that a length claims.</summary>

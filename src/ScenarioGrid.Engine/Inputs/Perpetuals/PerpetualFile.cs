@@ -10,7 +10,8 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 /// from any real position.</remarks>
 public sealed class PerpetualFile
 {
-    private const double MaxPlausibleValue = 2e10;
+    internal const double MaxPlausibleValue = 2e10;
+
     private const double MaxPlausiblePrice = 1e9;
     private const double MaxEntryRatio = 1e4;
     private const double MaxMedianLeverage = 1000;
@@ -81,7 +82,7 @@ public sealed class PerpetualFile
             positions.Add(new MarginPosition(market, row.Size, row.EntryPrice));
         }
 
-        return new MarginAccount(rows[0].Account, equity, positions);
+        return new MarginAccount(rows[0].Account, equity, positions) { TokenCollateral = rows[0].TokenCollateral };
     }
 
     private static PerpetualFileRow AsEquity(PerpetualFileRow row) =>
@@ -230,7 +231,8 @@ public sealed class PerpetualFile
             return false;
         }
 
-        if (_options.Markets is null || !ambiguous.Exists(row => row.LiquidationPrice is not null))
+        if (_options.Markets is null
+            || !ambiguous.Exists(row => row is { LiquidationPrice: not null, TokenCollateral: 0 }))
         {
             Error(ambiguous[0], "MARGIN", "the collateral may include unrealizedPnl, and no liquidation price shows "
                 + $"it. If it does, as in ccxt, use {_options.Columns.Format("equity", "collateral")}. "
@@ -283,11 +285,15 @@ public sealed class PerpetualFile
         }
 
         var owner = Diagnostic.Quote(rows[0].Account);
-        if (Array.Find(rows, row => row.Amount != rows[0].Amount) is { } different)
+        bool Differs(PerpetualFileRow row) =>
+            row.Amount != rows[0].Amount || row.TokenCollateral != rows[0].TokenCollateral;
+        if (Array.Find(rows, Differs) is { } different)
         {
+            var (column, content) =
+                different.Amount != rows[0].Amount ? ("accountValue", "equity") : ("tokenCollateral", "tokens");
             Error(different, "INCONSISTENT_ACCOUNT", FormattableString.Invariant(
-                $"accountValue differs from that of {owner} in line {rows[0].Line}; ")
-                + "repeat the equity of the whole account in each of its cross-margined rows");
+                $"{column} differs from that of {owner} in line {rows[0].Line}; ")
+                + $"repeat the {content} of the whole account in each of its cross-margined rows");
         }
 
         if (!_hasSplitAccount && Array.Find(rows, row => !IsSelected(row)) is { } other)

@@ -39,6 +39,9 @@ internal sealed record PerpetualFileRow(int Line, string Account, string Market)
     /// <summary>The dollars that back the position.</summary>
     public required double Amount { get; init; }
 
+    /// <summary>The market value of the tokens among the margin.</summary>
+    public double TokenCollateral { get; init; }
+
     /// <summary>True if the collateral stands beside an unrealised profit, which it may include.</summary>
     public bool MayIncludeProfit { get; init; }
 

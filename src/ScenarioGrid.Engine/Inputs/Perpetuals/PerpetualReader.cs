@@ -19,6 +19,9 @@ internal sealed class PerpetualReader
     private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true, IsInDollars = true };
     private static readonly FileColumn MarginMode = new("marginMode", "leverageType") { IsOptional = true };
 
+    private static readonly FileColumn TokenCollateral =
+        new("tokenCollateral") { IsOptional = true, IsInDollars = true };
+
     private static readonly FileColumn Profit =
         new("unrealizedPnl", "unrealisedPnl") { IsOptional = true, IsInDollars = true };
 
@@ -28,7 +31,7 @@ internal sealed class PerpetualReader
     private static readonly FileColumn[] Columns =
     [
         .. PositionCells.Columns, Market, EntryPrice, MarkPrice, Collateral, Equity, AccountValue, MarginMode, Profit,
-        Liquidation,
+        Liquidation, TokenCollateral,
     ];
 
     private readonly ColumnFile _file;
@@ -137,7 +140,8 @@ internal sealed class PerpetualReader
         var (backing, amount) = ReadBacking(hasLiquidationPrice: liquidationPrice > 0);
         if (account is null || market is null || size is null || entryPrice is null || markPrice is null
             || amount is null || !_cells.AgreesWithNotional(size.Value, markPrice.Value, entryPrice)
-            || ReadProfit(size.Value, entryPrice.Value, markPrice.Value) is not { } profit)
+            || ReadProfit(size.Value, entryPrice.Value, markPrice.Value) is not { } profit
+            || ReadTokenCollateral(backing, amount.Value) is not { } tokens)
         {
             return null;
         }
@@ -157,6 +161,7 @@ internal sealed class PerpetualReader
             MarkPrice = markPrice.Value,
             Backing = backing,
             Amount = amount.Value,
+            TokenCollateral = tokens,
             MayIncludeProfit = backing == Backing.Collateral && profit != 0 && !IsNamed(Collateral),
             LiquidationPrice = liquidationPrice > 0 ? liquidationPrice : null,
         };
@@ -183,6 +188,22 @@ internal sealed class PerpetualReader
         return price < PositionCells.MinAmount
             ? _file.Invalid(column, "OUT_OF_RANGE", "that is too small for a price")
             : price;
+    }
+
+    /// <summary>Returns the value of the tokens among the margin, or null after reporting an error.</summary>
+    private double? ReadTokenCollateral(Backing backing, double amount)
+    {
+        var value = _file.IsEmpty(TokenCollateral) ? 0 : _file.NonNegative(TokenCollateral);
+        return (value, backing) switch
+        {
+            ( > PerpetualFile.MaxPlausibleValue, _) =>
+                _file.Invalid(TokenCollateral, "BASE_UNITS", "give the tokens' value in dollars, not in base units"),
+            ( > 0, Backing.LiquidationPrice) => _cells.Contradict(TokenCollateral, "a liquidation price does not give "
+                + "the equity of an account with tokens. Add its collateral or equity"),
+            (_, Backing.Collateral) when value > amount => _cells.Contradict(TokenCollateral, "the whole collateral is "
+                + $"{QuantityFormat.Number(amount)}. Include the tokens in it, at their market value"),
+            _ => value,
+        };
     }
 
     /// <summary>Returns the unrealised profit, or null after reporting that the other columns contradict it.</summary>

@@ -4,7 +4,7 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 
 /// <summary>The comparison of computed liquidation prices with those that the exchange reports.</summary>
 /// <remarks>A position whose equity was derived from its liquidation price is no evidence, and does not count.
-/// </remarks>
+/// Nor does one with token collateral, whose haircut only a campaign states.</remarks>
 /// <param name="Compared">The number of positions that have a reported price.</param>
 /// <param name="Agreeing">The number of them whose computed price is within <see cref="Tolerance"/>.</param>
 /// <param name="DifferingShare">The value of the others as a share of the value of all compared positions.</param>
@@ -41,7 +41,7 @@ public readonly record struct Reconciliation(int Compared, int Agreeing, double 
         var freeMargin = account[0].GetEquity(markets[account[0].Market]) - maintenance;
         return
             from row in account
-            where row is { LiquidationPrice: not null, Backing: not Backing.LiquidationPrice }
+            where row is { LiquidationPrice: not null, Backing: not Backing.LiquidationPrice, TokenCollateral: 0 }
             let computed = markets[row.Market].FindLiquidationPrice(row.Size, row.MarkPrice, freeMargin)
             select new ComparedPrice(row, computed);
     }

@@ -26,7 +26,8 @@ public sealed class LenderOffers : Part
     public LaneList<Fraction> BorrowLimit { get; } = Lane.Inputs<Fraction>("lenders.borrowLimit", fallback: 0);
 
     /// <summary>Price of the token at each lender's oracle.</summary>
-    public LaneList<UsdPerToken> OraclePrice { get; } = Lane.Inputs<UsdPerToken>("lenders/oracle.price", fallback: 0);
+    public LaneList<UsdPerToken> OraclePrice { get; } =
+        Lane.Inputs<UsdPerToken>($"lenders/{PledgeSlots.ToOracle}.price", fallback: 0);
 
     /// <summary>Amount that each lender can lend within its cash and borrow caps.</summary>
     public LaneList<Usd> Lendable { get; } = Lane.Inputs<Usd>("lenders.lendable", fallback: 0);

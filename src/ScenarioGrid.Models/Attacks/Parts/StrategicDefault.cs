@@ -16,7 +16,8 @@ public sealed class StrategicDefault : Part
     public LenderPorts LenderPorts { get; } = new();
 
     /// <summary>Price of the lender's oracle.</summary>
-    public Lane<UsdPerToken> OraclePrice { get; } = Lane.Input<UsdPerToken>("lending/oracle.price", fallback: 0);
+    public Lane<UsdPerToken> OraclePrice { get; } =
+        Lane.Input<UsdPerToken>($"lending/{PledgeSlots.ToOracle}.price", fallback: 0);
 
     /// <summary>Loans granted so far.</summary>
     public Lane<Usd> Owed { get; } = Lane.State<Usd>();

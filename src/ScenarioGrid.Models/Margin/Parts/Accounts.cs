@@ -9,10 +9,10 @@ namespace ScenarioGrid.Models.Margin.Parts;
 /// <remarks>
 /// <para>
 /// A row has the dollar balance Q. Its leg l has the signed size s_l and the maintenance margin rate f_l. P is the mark
-/// price of the leg's factor, and F the cumulative funding paid per long token:
+/// price of the leg's factor, F the cumulative funding paid per long token, and C the value of any collateral tokens:
 /// </para>
 /// <code>
-/// equity              E = Q + sum of s_l * (P - F)
+/// equity              E = Q + C + sum of s_l * (P - F)
 /// maintenance margin  M = sum of M_l, with M_l = f_l * |s_l| * P
 /// equity of a leg     E * M_l / M
 /// </code>
@@ -43,8 +43,9 @@ public sealed class Accounts : Part
     /// <summary>The signed size of each side, as summed by the latest <see cref="PublishMeasures"/>.</summary>
     private readonly Vec[] _sideSizes;
 
-    internal Accounts(OpeningBook book, PerpetualMarket[] markets)
+    internal Accounts(OpeningBook book, PerpetualMarket[] markets, CollateralToken collateral)
     {
+        Collateral = collateral;
         _interest = book.Interest;
         var factors = Enumerable.Range(0, markets.Length);
         _sides = [.. factors.SelectMany(factor => new[] { book.ListLegs(factor, true), book.ListLegs(factor, false) })];
@@ -66,6 +67,8 @@ public sealed class Accounts : Part
     }
 
     public ForcedClosures ForcedClosures { get; } = new();
+
+    public CollateralToken Collateral { get; }
 
     /// <summary>Signed size of each leg.</summary>
     public Lane<Token> CohortSize { get; }
@@ -126,6 +129,7 @@ public sealed class Accounts : Part
     internal void Start(int i)
     {
         TakerBalance[i] = 0;
+        Collateral.Start(i);
         foreach (var market in Markets)
         {
             market.InitialPrice[i] = market.OraclePrice[i];
@@ -134,7 +138,7 @@ public sealed class Accounts : Part
 
         for (var row = 0; row < Rows.Length; row++)
         {
-            CohortBalance[row, i] = Rows[row].Equity;
+            CohortBalance[row, i] = Rows[row].Equity - Rows[row].TokenValue;
         }
 
         for (var leg = 0; leg < Legs.Length; leg++)
@@ -156,6 +160,9 @@ public sealed class Accounts : Part
             MarkPrices.Set(factor, market.OraclePrice[i], market.Funding[i]);
             MarketPrices.Set(factor, market.GetMarketPrice(i), market.Funding[i]);
         }
+
+        MarkPrices.Collateral = Collateral.GetMarginValue(i);
+        MarketPrices.Collateral = Collateral.IsTaken(i).Any ? Collateral.GetMarketPrice(i) : 0;
     }
 
     /// <summary>Returns the largest relative move of any mark price since the previous tick, including funding.
@@ -177,6 +184,28 @@ public sealed class Accounts : Part
     /// <summary>Returns the legs on one side of a factor, by descending initial leverage.</summary>
     internal int[] GetLegs(int factor, bool isLong) => _sides[OpeningBook.GetSide(factor, isLong)];
 
+    /// <summary>Returns true if a row started with collateral tokens.</summary>
+    internal bool PostsTokens(int row) => Rows[row].TokenValue > 0;
+
+    /// <summary>Returns the paths on which a row still has collateral tokens of any value.</summary>
+    internal Mask HoldsTokens(int row, int i) =>
+        PostsTokens(row) ? Collateral.Tokens[row, i] * MarketPrices.Collateral >= CollateralToken.Dust : false;
+
+    /// <summary>Returns an amount, or 0 if it is a deficit that the row itself owes because it holds tokens.</summary>
+    internal Vec WithoutOwnDebt(int row, Vec amount, int i) =>
+        PostsTokens(row) ? Vec.Where(!(HoldsTokens(row, i) & (amount < 0)), amount) : amount;
+
+    /// <summary>Seizes a row's tokens in proportion to the margin of a share of a leg that is about to close.</summary>
+    internal void SeizeTokens(int leg, Vec share, int i)
+    {
+        var row = Legs[leg].Row;
+        if (PostsTokens(row))
+        {
+            var maintenance = Evaluate(row, MarkPrices, i).Maintenance;
+            Collateral.Seize(row, Vec.Where(maintenance > 0, share * (GetMaintenance(leg, i) / maintenance)), i);
+        }
+    }
+
     /// <summary>Returns the equity and the maintenance margin of a row.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     internal (Vec Equity, Vec Maintenance) Evaluate(int row, FactorPrices prices, int i)
@@ -191,23 +220,21 @@ public sealed class Accounts : Part
             maintenance += Vec.Abs(size) * prices.Gross[factor] * Legs[leg].MaintenanceRate;
         }
 
-        return (equity, maintenance);
+        return (PostsTokens(row) ? equity + Collateral.Tokens[row, i] * prices.Collateral : equity, maintenance);
     }
 
     /// <summary>Returns the part of a row's quote balance that gives a leg its share of the row's equity.</summary>
     internal Vec GetBalance(int leg, int i)
     {
         var row = Legs[leg].Row;
-        if (Rows[row].EndLeg - Rows[row].FirstLeg == 1)
+        if (Rows[row].EndLeg - Rows[row].FirstLeg == 1 && !PostsTokens(row))
         {
             return CohortBalance[row, i];
         }
 
         var (equity, maintenance) = Evaluate(row, MarkPrices, i);
-        var size = CohortSize[leg, i];
-        var factor = Legs[leg].Factor;
-        var ownMaintenance = Vec.Abs(size) * MarkPrices.Gross[factor] * Legs[leg].MaintenanceRate;
-        return Vec.Where(maintenance > 0, equity * (ownMaintenance / maintenance)) - size * MarkPrices.Net[factor];
+        var ownEquity = WithoutOwnDebt(row, equity, i) * (GetMaintenance(leg, i) / maintenance);
+        return Vec.Where(maintenance > 0, ownEquity) - CohortSize[leg, i] * MarkPrices.Net[Legs[leg].Factor];
     }
 
     /// <summary>Returns a leg's share of its row's equity, plus its profit from the mark price to another.</summary>
@@ -231,7 +258,7 @@ public sealed class Accounts : Part
     /// <summary>Returns the paths on which the exchange accepts every price that values a row.</summary>
     internal Mask HasAcceptedPrices(int row, int i)
     {
-        Mask isAccepted = true;
+        var isAccepted = !HoldsTokens(row, i) | Collateral.PriceCheck.IsAccepted(i);
         for (var leg = Rows[row].FirstLeg; leg < Rows[row].EndLeg; leg++)
         {
             isAccepted &= Markets[Legs[leg].Factor].PriceCheck.IsAccepted(i);
@@ -247,6 +274,14 @@ public sealed class Accounts : Part
         return equity < maintenance;
     }
 
+    /// <summary>Returns the paths on which a row would meet its maintenance margin if no oracle had an error.</summary>
+    internal Mask IsHealthyAtMarket(int row, int i)
+    {
+        var (equity, maintenance) = Evaluate(row, MarketPrices, i);
+        var haircut = PostsTokens(row) ? Collateral.Haircut * Collateral.Tokens[row, i] * MarketPrices.Collateral : 0;
+        return !(equity - haircut < maintenance);
+    }
+
     /// <summary>Records the state of a leg when an order is placed. The trader's loss is measured against it.</summary>
     internal void RecordOrder(int leg, Mask isOrdered, int i)
     {
@@ -255,7 +290,7 @@ public sealed class Accounts : Part
             return;
         }
 
-        var isHealthy = !IsBelowMargin(Legs[leg].Row, MarketPrices, i);
+        var isHealthy = IsHealthyAtMarket(Legs[leg].Row, i);
         OrderMarketPrice[leg, i] =
             Vec.Select(isOrdered, MarketPrices.Gross[Legs[leg].Factor], OrderMarketPrice[leg, i]);
         OrderIsFalseLiquidation[leg, i] = Mask.Select(isOrdered, isHealthy, OrderIsFalseLiquidation[leg, i]);
@@ -377,8 +412,19 @@ public sealed class Accounts : Part
         }
 
         SafeMove[row, i] = Vec.Select(total > 0, freeMargin / (_maxSensitivity * total), Vec.Where(freeMargin >= 0, 1));
+        if (PostsTokens(row))
+        {
+            // The collateral can fall while no mark price moves.
+            SafeMove[row, i] = 0;
+            equity += Collateral.Tokens[row, i] * MarketPrices.Collateral;
+            freeMargin += Collateral.Tokens[row, i] * MarkPrices.Collateral;
+        }
+
         return (equity, PerpetualLiquidation.DistanceToLiquidation(freeMargin, sensitivity));
     }
+
+    private Vec GetMaintenance(int leg, int i) =>
+        Vec.Abs(CohortSize[leg, i]) * MarkPrices.Gross[Legs[leg].Factor] * Legs[leg].MaintenanceRate;
 
     private Vec GetClosedShare(bool isLong, double initialValue, int i)
     {

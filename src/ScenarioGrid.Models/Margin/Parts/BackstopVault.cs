@@ -213,9 +213,10 @@ public sealed class BackstopVault(BackstopVaultParameters p, Accounts accounts, 
         var share = accounts.ShareOf(leg, tokens, i);
         var value = tokens * accounts.MarketPrices.Gross[factor];
         var marketEquity = share * accounts.GetLegEquity(leg, accounts.MarketPrices, i);
-        accounts.ForcedClosures.Record(value, marketEquity, !accounts.IsBelowMargin(row, accounts.MarketPrices, i), i);
+        accounts.ForcedClosures.Record(value, marketEquity, accounts.IsHealthyAtMarket(row, i), i);
         Takeovers[i] += value;
 
+        accounts.SeizeTokens(leg, share, i);
         var cost = share * equity - accounts.Remove(leg, share, i);
         Size[factor, i] += share * size;
         Balance[i] -= cost;

@@ -35,12 +35,15 @@ public sealed class ClearingHouse : Part
         _salePrices = new FactorPrices(markets.Length);
         _responsiveShare = p.MarginMode == MarginMode.Cross ? 0 : p.ResponsiveShare.Value;
         Keepers = new Keepers(p.Keepers, "gateway.delay");
-        Accounts = new Accounts(_book, markets);
+        Accounts = new Accounts(_book, markets, new CollateralToken(p, _book));
         LossAllocation = new LossAllocation(Accounts);
         Backstop = new BackstopVault(p.Backstop, Accounts, LossAllocation);
         MarginCalls = new MarginCalls(Accounts, p.MarginCallRatio);
         Liquidations = new Liquidations(p, Accounts, LossAllocation, Backstop, Keepers);
-        FreeCredit = new FreeCredit([.. markets.Select(market => Route.Parse(market.OraclePrice.Route!).Slots[0])]);
+        CollateralPledges = new CollateralPledges(p.Collateral, Accounts.Collateral);
+        CollateralSales = new CollateralSales(p.Collateral, Accounts, CollateralPledges, LossAllocation);
+        var oracles = markets.Select(market => market.OraclePrice).Append(Accounts.Collateral.OraclePrice);
+        FreeCredit = new FreeCredit([.. oracles.Select(price => Route.Parse(price.Route!).Slots[0])]);
     }
 
     public Keepers Keepers { get; }
@@ -54,6 +57,10 @@ public sealed class ClearingHouse : Part
     public MarginCalls MarginCalls { get; }
 
     public Liquidations Liquidations { get; }
+
+    public CollateralPledges CollateralPledges { get; }
+
+    public CollateralSales CollateralSales { get; }
 
     public FreeCredit FreeCredit { get; }
 
@@ -110,8 +117,8 @@ public sealed class ClearingHouse : Part
         var moves =
             _markets.Zip(current._markets, (after, before) => GetOracleRatio(after) / GetOracleRatio(before) - 1);
 
-        var today = current._book.Today;
-        var newly = today.FindNewlyLiquidatable(_book.Today, _book.ToMarketMoves([.. moves]));
+        var today = current.ValueToday();
+        var newly = today.FindNewlyLiquidatable(ValueToday(), _book.ToMarketMoves([.. moves]));
         double SumValue(IEnumerable<MarginAccount> accounts) => accounts.Sum(account => today.Evaluate(account).Value);
         return (SumValue(newly), SumValue(today.Accounts));
     }
@@ -122,6 +129,7 @@ public sealed class ClearingHouse : Part
         Backstop.Begin(tick);
         CheckPrices(tick, i);
         Liquidations.ClaimDepth(i);
+        CollateralSales.ClaimDepth(Keepers.IsOpen(i), i);
     }
 
     /// <inheritdoc cref="IDepthClaimant.ConfirmClaims"/>
@@ -131,6 +139,8 @@ public sealed class ClearingHouse : Part
         {
             market.VenueClaims.Set(market.Sales.Order[i], market.Purchases.Order[i], i);
         }
+
+        Accounts.Collateral.Claim.Amount[i] = Accounts.Collateral.Sales.Order[i];
     }
 
     /// <summary>Opens the accounts and the funds.</summary>
@@ -148,10 +158,11 @@ public sealed class ClearingHouse : Part
         MarginPerNotional[i] = _book.Margin / _book.Interest.Total;
         RequiredMargin[i] = _book.RequiredMargin;
         LiquidatableAtStart[i] = _book.Liquidatable;
+        CollateralPledges.Lendable[i] = _book.Dollars + _p.InitialInsuranceFund + _p.Backstop.InitialBackstop;
+        CollateralPledges.Publish(isOpen: true, i);
         if (FreeCredit.Scope is not null)
         {
-            var cash = _book.Margin + _p.InitialInsuranceFund + _p.Backstop.InitialBackstop;
-            _falseGains ??= new FalseGains(Accounts, FreeCredit, cash);
+            _falseGains ??= new FalseGains(Accounts, CollateralPledges, FreeCredit, _book.TokenValue);
             _falseGains.Start(i);
         }
     }
@@ -163,6 +174,12 @@ public sealed class ClearingHouse : Part
         MarginCalls.MarginAdded[i] = 0;
         Accounts.ForcedClosures.Reset(i);
         CheckPrices(tick, i);
+        var takesTokens = Accounts.Collateral.IsTaken(i).Any;
+        if (takesTokens)
+        {
+            CollateralSales.Settle(i);
+        }
+
         if (Backstop.TakesPositions)
         {
             Backstop.Settle(i);
@@ -191,14 +208,36 @@ public sealed class ClearingHouse : Part
             MarginCalls.MeetCalls(tick, hasLateOwners, race with { IsOver = true }, i);
         }
 
+        if (takesTokens)
+        {
+            StepCollateral(tick, attempts, i);
+        }
+
         Keepers.EndTick(tick, i);
         PublishMeasures(tick, i);
         Condition.HeldShare[i] = 1 - LossAllocation.Haircut[i];
     }
 
+    /// <summary>Returns today's accounts with their collateral at this exchange's oracle and haircut.</summary>
+    private MarginBook ValueToday()
+    {
+        var token = Accounts.Collateral;
+        var weight = _book.TokenValue > 0 ? (token.GetMarginValue(0) / token.GetMarketPrice(0))[0] : 1;
+        return _book.Today with { CollateralWeight = weight };
+    }
+
+    private void StepCollateral(in Tick tick, in Attempts attempts, int i)
+    {
+        CollateralPledges.Lend(Condition.IsOperating[i], i);
+        CollateralSales.Review(Keepers.IsOpen(i) & Liquidations.DrawRounds(tick, attempts, i).Occur, i);
+        CollateralSales.Send(tick, Keepers.IsOpen(i), i);
+        CollateralPledges.Publish(Condition.IsOperating[i], i);
+    }
+
     private void CheckPrices(in Tick tick, int i)
     {
-        Condition.IsOperating[i] = Keepers.IsOpen(i);
+        Accounts.Collateral.PriceCheck.Update(tick, i);
+        Condition.IsOperating[i] = Keepers.IsOpen(i) & Accounts.Collateral.PriceCheck.IsAccepted(i);
         foreach (var market in _markets)
         {
             market.PriceCheck.Update(tick, i);
@@ -222,6 +261,7 @@ public sealed class ClearingHouse : Part
     {
         ClearOpenLosses(i);
         var (equity, openLoss) = Accounts.PublishMeasures(i);
+        openLoss += Vec.Max(-CollateralPledges.GetEquity(Accounts.MarketPrices.Collateral, i), 0);
         LossAllocation.PublishMeasures(equity, openLoss, i);
         if (_falseGains is not null)
         {
@@ -260,9 +300,11 @@ public sealed class ClearingHouse : Part
             _salePrices.Set(factor, _markets[factor].GetSaleValue(i), _markets[factor].Funding[i]);
         }
 
+        _salePrices.Collateral = Vec.Where(Accounts.Collateral.IsTaken(i), Accounts.Collateral.GetSaleValue(i));
         ClearOpenLosses(i);
         Backstop.RealiseDeficit(_salePrices, share: 1, i);
         LossAllocation.MarkToMarket(_salePrices, i);
+        CollateralSales.RealiseAttackLoss(_salePrices, where: true, i);
         LossAllocation.PublishPeaks(i);
         return _salePrices;
     }

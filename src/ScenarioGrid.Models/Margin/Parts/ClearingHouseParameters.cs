@@ -30,6 +30,9 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
     [Bounds(0.0005, 1, AllowsNone = true), DefaultsToBaseValue("initialMargin", AppliesWithData = true)]
     public Quantity<Fraction> BookInitialMargin { get; init; } = new(Quantity.None);
 
+    /// <summary>The token that the exchange takes as margin.</summary>
+    public CollateralParameters Collateral { get; init; } = new();
+
     /// <summary>Margin mode, which determines how much of a trader's money backs a position.</summary>
     public MarginMode MarginMode { get; init; }
 
@@ -180,6 +183,11 @@ public abstract record ClearingHouseParameters : IDataDependentParameters, ICons
         Array.ForEach(generated, name => changes.Exclude(name, "the positions and their margin come from a file"));
         var meanValue = Positions!.Accounts.SelectMany(account => account.Positions).Average(Positions.GetValue);
         changes.SetDefault("positionSize", Math.Clamp(meanValue, 100, 1e9));
+        if (Positions.HasTokenCollateral)
+        {
+            changes.Exclude("collateralShare", "the column tokenCollateral states the tokens of each account");
+        }
+
         if (Positions.HasTiers)
         {
             const string Reason = "the file of markets states the margins; set assets.MARKET.initialMargin instead";

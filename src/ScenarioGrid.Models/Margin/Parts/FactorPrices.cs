@@ -10,6 +10,9 @@ internal sealed class FactorPrices(int count)
     /// <summary>The prices less the cumulative funding paid per long token.</summary>
     public Vec[] Net { get; } = new Vec[count];
 
+    /// <summary>The dollars that one token of collateral adds to the equity.</summary>
+    public Vec Collateral { get; set; }
+
     /// <summary>Sets the price of a factor.</summary>
     public void Set(int factor, Vec price, Vec funding)
     {

@@ -59,6 +59,10 @@ public sealed class Liquidations(
     [Goal(MeasureGoal.Security)]
     [HasExposure] [Bounds(0)] public Lane<Usd> LateLiquidations { get; } = Lane.Output<Usd>(0, Aggregation.Max);
 
+    /// <summary>Returns the blocks of a tick in which keepers act. Every call in a tick gives the same.</summary>
+    internal static KeeperRounds DrawRounds(in Tick tick, in Attempts attempts, int i) =>
+        new(attempts, tick.Uniform(KeeperDraw, i));
+
     /// <summary>Settles the filled part of earlier orders, and returns the gas that their fees paid for.</summary>
     internal Vec Settle(int i)
     {
@@ -114,7 +118,7 @@ public sealed class Liquidations(
 
         if (FindCandidates(i))
         {
-            Liquidate(new KeeperRounds(attempts, tick.Uniform(KeeperDraw, i)), i);
+            Liquidate(DrawRounds(tick, attempts, i), i);
         }
 
         for (var factor = 0; factor < _orders.Length; factor++)
@@ -188,7 +192,8 @@ public sealed class Liquidations(
         var closed = share * size;
         var fillValue = closed * price;
         var bankruptcyValue = -(share * (accounts.GetBalance(leg, i) - size * funding));
-        var fundChange = PerpetualLiquidation.InsuranceDelta(fillValue, bankruptcyValue, p.LiquidationFee);
+        var fundChange = GetFundChange(leg, fillValue, bankruptcyValue, i);
+        accounts.SeizeTokens(leg, share, i);
         accounts.TransferToTakers(leg, closed, fillValue - closed * funding, fundChange, i);
         Liquidated[i] += Vec.Abs(fillValue);
 
@@ -286,7 +291,7 @@ public sealed class Liquidations(
         }
 
         state.IsLiquidatable &= (equity < maintenance) & (maintenance > 0);
-        state.Health = Vec.Where(state.IsLiquidatable, equity / maintenance);
+        state.Health = Vec.Where(state.IsLiquidatable, accounts.WithoutOwnDebt(row, equity, i) / maintenance);
         for (var leg = firstLeg; leg < endLeg && state.IsLiquidatable.Any; leg++)
         {
             _hasWork[accounts.Legs[leg].Side] = true;
@@ -398,11 +403,18 @@ public sealed class Liquidations(
         var closed = accounts.Legs[leg].IsLong ? tokens : -tokens;
         var markValue = closed * accounts.MarkPrices.Gross[accounts.Legs[leg].Factor];
         var bankruptcyValue = markValue - state.Health * GetMaintenance(leg, tokens);
-        var fundChange = PerpetualLiquidation.InsuranceDelta(closed * fillPrice, bankruptcyValue, p.LiquidationFee);
+        var fundChange = GetFundChange(leg, closed * fillPrice, bankruptcyValue, i);
         state.EquityChange += Vec.Where(isOrdered, closed * fillPrice - markValue - fundChange);
         pass.FundChange += Vec.Where(isOrdered, fundChange);
         accounts.Ordered[leg, i] += tokens;
         HasOrders[accounts.Legs[leg].Row, i] |= isOrdered;
+    }
+
+    /// <summary>Returns the fee of a fill, or the negative amount that the funds pay for it.</summary>
+    private Vec GetFundChange(int leg, Vec fillValue, Vec bankruptcyValue, int i)
+    {
+        var change = PerpetualLiquidation.InsuranceDelta(fillValue, bankruptcyValue, p.LiquidationFee);
+        return accounts.WithoutOwnDebt(accounts.Legs[leg].Row, change, i);
     }
 
     /// <summary>Returns the unsigned size of a leg after this tick's orders so far.</summary>

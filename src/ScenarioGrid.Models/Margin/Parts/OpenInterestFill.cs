@@ -72,9 +72,14 @@ internal static class OpenInterestFill
             return account;
         }
 
-        var equity = account.Equity * (1 + addedValue / account.Positions.Sum(book.GetValue));
+        var multiple = 1 + addedValue / account.Positions.Sum(book.GetValue);
         var positions = account.Positions.Select(held => held with { Size = held.Size * (1 + growths[held.Market]) });
-        return account with { Equity = equity, Positions = [.. positions] };
+        return account with
+        {
+            Equity = account.Equity * multiple,
+            TokenCollateral = account.TokenCollateral * multiple,
+            Positions = [.. positions],
+        };
     }
 
     /// <summary>Returns one account for all new traders on each side, who are identical.</summary>

@@ -17,10 +17,10 @@ internal sealed class OpeningBook
 
     private OpeningBook(ClearingHouseParameters p)
     {
-        var stated = p.Positions ?? Generate(p);
+        var stated = PostTokens(p.Positions ?? Generate(p), p.Collateral);
         MarginBook Fill(MarginBook book) =>
             OpenInterestFill.Apply(book, stated, market => MarketTerms.IsFilled(market, p.MarketSettings));
-        Today = MarketTerms.Configure(stated, p);
+        Today = MarketTerms.Configure(stated, p) with { CollateralWeight = 1 - p.Collateral.CollateralHaircut };
         var responds = p.Opening.TradersAdapt || p.Opening.WithdrawingAccounts > 0;
         var unadapted = Fill(Today);
         var filled = responds ? Fill(Respond(Today, stated, p)) : unadapted;
@@ -34,7 +34,10 @@ internal sealed class OpeningBook
         Rows = new Row[sums.Count];
         foreach (var (row, sum) in sums.Index())
         {
-            Rows[row] = new Row(sum.Equity, FirstLeg: legs.Count, EndLeg: legs.Count + sum.Legs.Length);
+            Rows[row] = new Row(sum.Equity, FirstLeg: legs.Count, EndLeg: legs.Count + sum.Legs.Length)
+            {
+                TokenValue = sum.TokenValue,
+            };
             legs.AddRange(sum.Legs.Select(leg => leg with { Row = row }));
         }
 
@@ -43,6 +46,8 @@ internal sealed class OpeningBook
             .ToLookup(leg => (Legs[leg].Factor, Legs[leg].IsLong));
         Interest = SumInterest(legs);
         Margin = sums.Sum(sum => Math.Max(sum.Equity, 0));
+        Dollars = sums.Sum(sum => Math.Max(sum.Equity - sum.TokenValue, 0));
+        TokenValue = sums.Sum(sum => sum.TokenValue);
         RequiredMargin = legs.Sum(leg => leg.InitialRate * leg.Value);
         Liquidatable = unadapted.Accounts.Select(account => unadapted.Evaluate(account))
             .Sum(state => state.IsLiquidatable ? state.Value : 0);
@@ -63,6 +68,12 @@ internal sealed class OpeningBook
     /// <summary>The equity of all solvent rows.</summary>
     public double Margin { get; }
 
+    /// <summary>The equity that the rows hold in dollars, without the debts of those that hold only tokens.</summary>
+    public double Dollars { get; }
+
+    /// <summary>The market value of the tokens that all rows have posted.</summary>
+    public double TokenValue { get; }
+
     /// <summary>The initial margin of all positions.</summary>
     public double RequiredMargin { get; }
 
@@ -75,7 +86,8 @@ internal sealed class OpeningBook
         double[] margins =
         [
             p.InitialMargin, p.MaintenanceFraction, p.BookInitialMargin, p.Opening.TradersAdapt ? 1 : 0,
-            p.Opening.WithdrawingAccounts, p.Opening.WithdrawalMargin,
+            p.Opening.WithdrawingAccounts, p.Opening.WithdrawalMargin, p.Collateral.CollateralShare,
+            p.Collateral.CollateralHaircut, p.Collateral.HaircutToday,
         ];
         return p.Positions is { } book
             ? Cache.Get(book, [.. margins, .. p.MarketSettings.Values], () => new OpeningBook(p))
@@ -118,6 +130,19 @@ internal sealed class OpeningBook
         return new MarginBook([new MarginMarket("", MarkPrice: 1, Factor: "")], accounts);
     }
 
+    /// <summary>Replaces a share of each account's margin by the tokens that count as much under today's haircut.
+    /// </summary>
+    private static MarginBook PostTokens(MarginBook book, CollateralParameters p)
+    {
+        MarginAccount Post(MarginAccount account)
+        {
+            var value = p.CollateralShare * Math.Max(account.Equity, 0) / (1 - p.HaircutToday);
+            return account with { Equity = account.Equity + p.HaircutToday * value, TokenCollateral = value };
+        }
+
+        return p.CollateralShare > 0 ? book with { Accounts = [.. book.Accounts.Select(Post)] } : book;
+    }
+
     /// <summary>Gives the accounts the equity that they have after their response to the terms.</summary>
     private static MarginBook Respond(MarginBook terms, MarginBook stated, ClearingHouseParameters p)
     {
@@ -131,7 +156,9 @@ internal sealed class OpeningBook
             // Different markets can move apart, so all positions count towards the side of the net position.
             var value = account.Positions.Sum(terms.GetValue);
             var isLong = account.Positions.Sum(held => held.Size * terms.Markets[held.Market].MarkPrice) > 0;
-            return new(account.Equity, value, GetMargin(today, account), GetMargin(terms, account))
+            var requiredToday = GetMargin(today, account) + p.Collateral.HaircutToday * account.TokenCollateral;
+            var required = GetMargin(terms, account) + p.Collateral.CollateralHaircut * account.TokenCollateral;
+            return new(account.Equity, value, requiredToday, required)
             {
                 LossInFall = isLong ? OpeningEquity.RankingMove * value : 0,
                 LossInRally = isLong ? 0 : OpeningEquity.RankingMove * value,
@@ -161,14 +188,19 @@ internal sealed class OpeningBook
             });
         }
 
-        return new RowSum(accounts.Sum(account => account.Equity), [.. legs]);
+        var tokenValue = accounts.Sum(account => account.TokenCollateral);
+        return new RowSum(accounts.Sum(account => account.Equity), tokenValue, [.. legs]);
     }
 
     /// <summary>Accounts that are simulated as one.</summary>
     /// <param name="Equity">The collateral plus the unrealised profit in dollars.</param>
     /// <param name="FirstLeg">The index of the first leg.</param>
     /// <param name="EndLeg">The index after the last leg.</param>
-    public readonly record struct Row(double Equity, int FirstLeg, int EndLeg);
+    public readonly record struct Row(double Equity, int FirstLeg, int EndLeg)
+    {
+        /// <summary>The part of the equity that is posted in tokens, at their initial market price.</summary>
+        public double TokenValue { get; init; }
+    }
 
     /// <summary>The positions of a row on one side of one price factor, at the initial mark prices.</summary>
     /// <param name="Factor">The index of the factor.</param>
@@ -195,7 +227,7 @@ internal sealed class OpeningBook
         public double SignedValue => IsLong ? Value : -Value;
     }
 
-    private sealed record RowSum(double Equity, Leg[] Legs)
+    private sealed record RowSum(double Equity, double TokenValue, Leg[] Legs)
     {
         public double MarginRatio { get; } = Equity / Legs.Sum(leg => leg.Value);
     }
