@@ -44,6 +44,7 @@ internal static class ConvergenceSetups
         Setup("treasury", ("ether", 39e6), ("ownTokens", 250e6)),
         Setup("risk-parity-portfolio", ("targetVolatility", 0.3)),
         Setup("perpetual-margin", ("initialInsuranceFund", 5e6), ("responsiveShare", 0.3)),
+        Setup("perpetual-margin", ("initialInsuranceFund", 5e6), ("collateralShare", 0.5)),
         Setup("portfolio-margin", ("initialInsuranceFund", 5e6)),
         Setup("pool-perpetuals", ("openInterestCap", 3e7)),
         Setup("insurance-fund", ("capital", 2e7)),

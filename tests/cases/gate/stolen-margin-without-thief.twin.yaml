@@ -1,5 +1,5 @@
 # Expected: Fail LimitExceeded
-# The thief pledges the stolen tokens, and the exchange loses about 7M.
+# The thief pledges the stolen tokens, and the exchange loses at least that 7M.
 version: 1
 campaign: stolen-margin-without-thief
 paths: 80

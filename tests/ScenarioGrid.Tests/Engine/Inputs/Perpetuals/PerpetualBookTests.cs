@@ -1,6 +1,7 @@
 using System.Text;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Perpetuals;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Models;
@@ -26,6 +27,14 @@ public sealed class PerpetualBookTests : IDisposable
         0xa,BTC,-1,61000,60000,cross,3000,8000
         0xB,ETH,-5,2100,2000,isolated,1500,99000
         """;
+
+    private const string TokenHeader =
+        "account,market,size,entryPrice,markPrice,collateral,accountValue,tokenCollateral\n";
+
+    private const string TakesEther = ", collateralOracle: feed, collateralRouter: book";
+
+    private const string WithTokens = TokenHeader
+        + "a,ETH,10,2000,2000,,9000,12000\na,BTC,-1,60000,60000,,9000,12000\nb,ETH,-5,2000,2000,1500,,";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scenariogrid-test-");
     private readonly DiagnosticBag _problems = new();
@@ -254,6 +263,72 @@ public sealed class PerpetualBookTests : IDisposable
 
         Assert.Equal(200_000, mean("perps.adlNotional"), 100.0);
         Assert.Equal(10_000, mean("perps.adlLoss"), 100.0);
+    }
+
+    [Fact]
+    public void A_book_states_the_tokens_of_each_account_once()
+    {
+        var accounts = GetBook(Load(WithTokens, WithMarkets, CrossMargined + TakesEther)!).Accounts;
+
+        Assert.Equal([(9000, 12_000), (1500, 0)], accounts.Select(owner => (owner.Equity, owner.TokenCollateral)));
+    }
+
+    [Fact]
+    public void A_table_of_the_first_version_opens_and_is_written_as_before()
+    {
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        writer.Write("SGM1"u8);
+        object[] header = [128, 0, 0, 0, 0.0];
+        object[] market = [1, "ETH", "ETH", 2000.0, double.PositiveInfinity, 0];
+        object[] account = [1, 5000.0, 1, 0, 10.0, 1900.0];
+        foreach (var value in header.Concat(market).Concat(account))
+        {
+            typeof(BinaryWriter).GetMethod(nameof(writer.Write), [value.GetType()])!.Invoke(writer, [value]);
+        }
+
+        var table = new Table(bytes.ToArray());
+
+        var loaded = MarginTable.Decode(table);
+
+        var only = Assert.Single(loaded.Book.Accounts);
+        Assert.Equal((5000, 0), (only.Equity, only.TokenCollateral));
+        Assert.Equal([new(0, 10, 1900)], only.Positions);
+        Assert.Equal(table.Hash, MarginTable.Encode(loaded).Hash);
+    }
+
+    [Theory]
+    [InlineData("a,ETH,10,2000,2000,1000,,1001", 2)]
+    [InlineData("a,ETH,10,2000,2000,1000,,-1", 2)]
+    [InlineData("a,ETH,10,2000,2000,,1000,1e21", 2)]
+    [InlineData("a,ETH,10,2000,2000,,9000,100\na,BTC,1,60000,60000,,9000,200", 3)]
+    public void Impossible_tokens_give_one_error_in_their_line(string rows, int line)
+    {
+        Assert.Null(Load(TokenHeader + rows, WithMarkets, CrossMargined + TakesEther));
+
+        var error = Assert.Single(_problems.Sorted());
+        Assert.Equal(("positions.csv", line), (error.File, error.Line));
+    }
+
+    [Theory]
+    [InlineData(OneMarket)]
+    [InlineData(OneMarket + TakesEther + ", collateralShare: 10 %")]
+    [InlineData("pool-perpetuals, oracle: feed")]
+    public void The_tokens_of_a_book_are_never_taken_for_dollars(string kind)
+    {
+        Assert.Null(Load(TokenHeader + "a,ETH,10,2000,2000,5000,,4000", "", kind));
+
+        Assert.Contains("token", Assert.Single(_problems.Sorted()).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Merged_rows_keep_accounts_with_tokens_apart_from_equal_ones_with_dollars()
+    {
+        var rows = Enumerable.Range(0, 40).Select(n => $"a{n},ETH,10,2000,2000,{2000 + n},,{n % 2 * 2000}");
+
+        var book = GetBook(Load(TokenHeader + string.Join('\n', rows), ", rows: 8", OneMarket + TakesEther)!);
+
+        Assert.All(book.ListRows(), row => Assert.Single(row.Select(account => account.TokenCollateral).Distinct()));
     }
 
     private static MarginBook GetBook(Campaign campaign) =>
