@@ -3,7 +3,7 @@ using static ScenarioGrid.Kernel.Components.WellKnownNames;
 namespace ScenarioGrid.Kernel.Components;
 
 /// <summary>The slots through which a lender or an exchange values and sells the token that attackers pledge.</summary>
-/// <remarks>The slots "oracle" and "router" of an exchange belong to its contracts, and not to its collateral.</remarks>
+/// <remarks>The slots "oracle" and "router" of an exchange belong to its contracts.</remarks>
 public static class PledgeSlots
 {
     /// <summary>The step of a route from a lender or an exchange to that oracle.</summary>

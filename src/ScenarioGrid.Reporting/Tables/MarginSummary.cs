@@ -68,8 +68,13 @@ public static class MarginSummary
         var accounts = exposure.Book.Accounts;
         var total = OpenInterest.Sum(exposure.Interests);
         var positions = Whole(accounts.Sum(account => account.Positions.Count));
+        var tokens = accounts.Sum(account => account.TokenCollateral);
+        var caveat = tokens > 0
+            ? $" It includes {Dollars(tokens)} in tokens, whose haircut and price moves only a campaign applies."
+            : "";
+        var equity = Dollars(accounts.Sum(account => account.Equity));
         return $"Accounts: {Whole(accounts.Count)}. Positions: {positions}. Longs are worth {Dollars(total.Longs)} and "
-            + $"shorts {Dollars(total.Shorts)}. Traders' equity is {Dollars(accounts.Sum(account => account.Equity))}.";
+            + $"shorts {Dollars(total.Shorts)}. Traders' equity is {equity}.{caveat}";
     }
 
     private static string Describe(Reconciliation check) => check.Compared == 0

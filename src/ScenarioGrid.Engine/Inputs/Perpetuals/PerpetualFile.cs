@@ -289,8 +289,9 @@ public sealed class PerpetualFile
             row.Amount != rows[0].Amount || row.TokenCollateral != rows[0].TokenCollateral;
         if (Array.Find(rows, Differs) is { } different)
         {
-            var (column, content) =
-                different.Amount != rows[0].Amount ? ("accountValue", "equity") : ("tokenCollateral", "tokens");
+            var isEquity = different.Amount != rows[0].Amount;
+            var column = isEquity ? "accountValue" : "tokenCollateral";
+            var content = isEquity ? "equity" : "tokens";
             Error(different, "INCONSISTENT_ACCOUNT", FormattableString.Invariant(
                 $"{column} differs from that of {owner} in line {rows[0].Line}; ")
                 + $"repeat the {content} of the whole account in each of its cross-margined rows");

@@ -70,7 +70,9 @@ public sealed class CollateralToken : Part
         _book = book;
         Haircut = p.Collateral.CollateralHaircut;
         Attackers = book.TokenValue > 0 ? book.Rows.Length : 0;
-        PriceCheck = new PriceCheck(p.PriceCheck, slot: Slots.CollateralOracle);
+
+        // As a measure, the flag would be a constant for every exchange that takes only dollars.
+        PriceCheck = new(p.PriceCheck, slot: Slots.CollateralOracle) { PriceAccepted = FlagLane.State(true) };
         Tokens = Lane.State<Token>(0, Attackers + 1);
         Seized = Lane.State<Token>(0, Attackers + 1);
     }

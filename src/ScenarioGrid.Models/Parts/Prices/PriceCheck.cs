@@ -37,7 +37,7 @@ public sealed class PriceCheck(PriceCheckParameters p, bool acceptsMarket = fals
 
     /// <summary>True while the contract accepts the oracle price. As a measure, the share of time.</summary>
     [DisplayName("share of time with an accepted price")]
-    public FlagLane PriceAccepted { get; } = FlagLane.Output(true, Aggregation.Mean);
+    public FlagLane PriceAccepted { get; internal init; } = FlagLane.Output(true, Aggregation.Mean);
 
     /// <summary>Checks the price of this tick. Call it once per tick, before <see cref="IsAccepted"/>.</summary>
     public void Update(in Tick tick, int i) =>

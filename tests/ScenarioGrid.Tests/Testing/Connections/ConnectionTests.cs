@@ -47,6 +47,32 @@ public class ConnectionTests
         Assert.Empty(Exemptions.All.Except(results.Select(result => result.Exemption)));
     }
 
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData("perpetual-margin.collateralOracle: push-feed", ConnectionRelation.StoppageArrives)]
+    [InlineData("perpetual-margin.collateralOracle: push-feed", ConnectionRelation.StalePriceHidesNoLoss)]
+    [InlineData("perpetual-margin.collateralRouter: constant-product-venue", ConnectionRelation.StoppageArrives)]
+    [InlineData("stale-price-borrow.lending: perpetual-margin", ConnectionRelation.StoppageArrives)]
+    public void An_event_crosses_the_slots_of_token_margin(string name, ConnectionRelation relation)
+    {
+        var connection = Connection.List(Catalog).Single(candidate => candidate.ToString() == name);
+
+        var results = new ConnectionChecker(Catalog).Check(connection);
+
+        var held = results.Where(result => result.Outcome == RelationOutcome.Holds);
+        Assert.Contains(relation, held.Select(result => result.Relation));
+    }
+
+    [Fact]
+    public void An_exchange_with_token_margin_fits_every_slot_for_a_lender_to_attackers()
+    {
+        var connections = Connection.List(Catalog).Where(connection => connection.Provider.Name == "perpetual-margin"
+            && connection.Slot.Ports.Any(port => port.Route!.Port == WellKnownNames.Ports.AttackCollateral)).ToList();
+
+        Assert.Equal(4, connections.Count);
+        Assert.All(connections, connection => Assert.Null(new ConnectionChecker(Catalog).FindRejection(connection)));
+    }
+
     [Fact]
     [Trait("Covers", "EveryKind")]
     public void No_kind_takes_a_missing_condition_for_a_healthy_one()
