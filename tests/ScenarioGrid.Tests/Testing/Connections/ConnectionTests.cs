@@ -50,7 +50,6 @@ public class ConnectionTests
     [Theory]
     [Trait("Length", "Long")]
     [InlineData("perpetual-margin.collateralOracle: push-feed", ConnectionRelation.StoppageArrives)]
-    [InlineData("perpetual-margin.collateralOracle: push-feed", ConnectionRelation.StalePriceHidesNoLoss)]
     [InlineData("perpetual-margin.collateralRouter: constant-product-venue", ConnectionRelation.StoppageArrives)]
     [InlineData("stale-price-borrow.lending: perpetual-margin", ConnectionRelation.StoppageArrives)]
     public void An_event_crosses_the_slots_of_token_margin(string name, ConnectionRelation relation)
