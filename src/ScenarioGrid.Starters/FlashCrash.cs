@@ -5,14 +5,18 @@ namespace ScenarioGrid.Starters;
 internal static class FlashCrash
 {
     /// <summary>The comment above such cases.</summary>
-    public const string Comment = "    # ASSUMED: a flash crash of the long-tail tokens.";
+    public const string Comment = "# ASSUMED: a flash crash of the long-tail tokens.";
+
+    public const string Size = "-40 %";
+
+    public const string Duration = "15m";
 
     /// <summary>Returns the settings that turn price jumps into a flash crash.</summary>
     /// <param name="shocks">The names of the price jumps.</param>
     public static IEnumerable<string> ListSettings(IReadOnlyList<string> shocks) =>
-        [.. shocks.Select(shock => $"{shock}.fall: 15m"), .. shocks.Select(shock => $"{shock}.size: -40 %")];
+        [.. shocks.Select(shock => $"{shock}.fall: {Duration}"), .. shocks.Select(shock => $"{shock}.size: {Size}")];
 
     /// <summary>Returns the entry under <c>labels</c> by which reports call the case a flash crash.</summary>
     public static string FormatLabel(string shock, string token) =>
-        $"  {shock}.fall: {StarterYaml.Label(token, "flash crash in")}";
+        $"{shock}.fall: {StarterYaml.Label(token, "flash crash in")}";
 }

@@ -1,6 +1,9 @@
 using System.Collections.Immutable;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.MarketData;
 
 namespace ScenarioGrid.Engine.Loading;
 
@@ -27,7 +30,30 @@ public sealed record CrisisRole(string Name, string Description);
 /// <summary>One entry of a crisis's stress schedule, with role names in place of instance names.</summary>
 /// <param name="Entry">The parsed entry.</param>
 /// <param name="Roles">The roles that the entry needs.</param>
-public sealed record CrisisEvent(SpecMap Entry, IReadOnlyList<string> Roles);
+public sealed record CrisisEvent(SpecMap Entry, IReadOnlyList<string> Roles)
+{
+    /// <summary>The name of its kind of shock, or null for an attack.</summary>
+    public string? Shock => Entry.TryGet("shock", out var kind) ? (kind as SpecScalar)?.Text : null;
+
+    /// <summary>Returns the seconds from the start of the crisis to the end of this shock, before any recovery.
+    /// </summary>
+    public double GetEnd(ComponentCatalog catalog)
+    {
+        ArgumentNullException.ThrowIfNull(catalog);
+        var reader = new ValueReader(new DiagnosticBag());
+        double? Read(ParameterInfo parameter) =>
+            Entry.TryGet(parameter.Name, out var node) ? reader.Read(node, parameter) : null;
+        double GetLength(ParameterInfo parameter) => (parameter.Name, Read(parameter)) switch
+        {
+            ("shape", { } shape) => CrisisPaths.Points((CrisisShape)(int)shape, CrisisAsset.Eth)[^1].Seconds,
+            ("fall" or "for", { } seconds) => seconds,
+            _ => 0,
+        };
+
+        var lengths = Shock is null ? [] : catalog.Shocks[Shock].Parameters.Select(GetLength);
+        return (Read(StressBinder.GetFieldParameter(0)) ?? 0) + lengths.DefaultIfEmpty().Max();
+    }
+}
 
 /// <summary>The built-in crises that campaigns can refer to. Each is defined by one embedded data file.</summary>
 public static class CrisisLibrary

@@ -14,7 +14,6 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
 {
     private readonly List<SystemMember> _members = [];
     private readonly List<(string Name, SnapshotContent Content)> _imported = [];
-    private readonly List<string> _errors = [];
     private readonly HashSet<string> _registered = [];
 
     /// <summary>The tables that <see cref="FormatImported"/> refers to.</summary>
@@ -73,11 +72,8 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
     /// <summary>Matches the assets of the snapshots. Returns null after adding a sentence for each error.</summary>
     /// <param name="follows">The bridged token on which each symbol is a claim, or the symbol itself.</param>
     /// <param name="errors">The collector of errors.</param>
-    public CoupledSystem? Couple(IReadOnlyDictionary<string, string> follows, List<string> errors)
-    {
-        errors.AddRange(_errors);
-        return CoupledSystem.Create(_members, follows, errors);
-    }
+    public CoupledSystem? Couple(IReadOnlyDictionary<string, string> follows, List<string> errors) =>
+        CoupledSystem.Create(_members, follows, errors);
 
     /// <summary>Returns the text of <see cref="SystemCampaign.InstancesFile"/>, or null without an import.</summary>
     public string? FormatImported()
@@ -103,7 +99,7 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
         var instance = SnapshotRules.Bind(snapshot.Content, snapshot.Tables, catalog);
         InstanceLinks.Check(snapshot.Content, SnapshotRules.GetCategory(instance.Kind));
         var links = InstanceLinks.From(snapshot.Content);
-        var member = new SystemMember(name, links.Chain ?? "", instance)
+        return new SystemMember(name, links.Chain, instance)
         {
             RegisteredName = registeredName,
             Asset = links.Asset,
@@ -111,11 +107,5 @@ public sealed class SystemSnapshots(ComponentCatalog catalog)
             Addresses = snapshot.Content.Addresses ?? [],
             Venues = Array.ConvertAll(snapshot.Content.Venues ?? [], Derive),
         };
-        if (links.Chain is null && member.Venues.Count == 0)
-        {
-            _errors.Add($"{name} does not state its chain; push it again with --chain NAME");
-        }
-
-        return member;
     }
 }

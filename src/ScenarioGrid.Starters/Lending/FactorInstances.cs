@@ -15,6 +15,9 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
     /// <summary>The setting for the time in which arbitrage refills an imported pool (assumed).</summary>
     public const string PoolRefill = "refillTime: 10m";
 
+    /// <summary>The volatility of Ether and Bitcoin (assumed).</summary>
+    public const string MajorVolatility = "80 %/yr";
+
     /// <summary>The depth at 2 % as a share of the value that follows a factor (assumed).</summary>
     private const double DepthShare = 0.01;
 
@@ -39,7 +42,14 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
     /// <summary>The name of the chain in a campaign with several, or null.</summary>
     public string? Chain { get; init; }
 
-    private string Links => $"chain: {Chain ?? "chain"}, market: {Quote(factor.Market)}";
+    /// <summary>True if <see cref="Chain"/> is only part of the names, because the protocol is on no chain.</summary>
+    public bool IsOffChain { get; init; }
+
+    /// <summary>The volatility of a market that is neither fitted nor pegged (assumed).</summary>
+    public string Volatility { get; init; } = MajorVolatility;
+
+    /// <summary>The slots of its oracle and its venue.</summary>
+    public string Links => (IsOffChain ? "" : $"chain: {Chain ?? "chain"}, ") + $"market: {Quote(factor.Market)}";
 
     private double? VenuePrice =>
         imported is not null && imported.VenuePrices.TryGetValue(factor.Name, out var price) ? price : null;
@@ -53,17 +63,14 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
     };
 
     /// <summary>Returns the lines of the instances, after an empty line.</summary>
-    public string Format()
-    {
-        string[] lines =
-        [
-            $"# {Quote(factor.Name)}: {Dollars(Value)} of deposits and debt follow this price.",
-            .. FormatMarket(),
-            $"{factor.Prefix}-feed: {FormatOracle()}",
-            $"{factor.Prefix}-venue: {FormatVenue()}",
-        ];
-        return string.Concat(lines.Select(line => $"\n    {line}"));
-    }
+    public IEnumerable<string> Format() =>
+    [
+        "",
+        $"# {Quote(factor.Name)}: {Dollars(Value)} of deposits and debt follow this price.",
+        .. FormatMarket(),
+        $"{factor.Prefix}-feed: {FormatOracle()}",
+        $"{factor.Prefix}-venue: {FormatVenue()}",
+    ];
 
     /// <summary>Returns the name of a factor's feed, venue or router on one of several chains.</summary>
     public static string GetName(string role, StarterFactor factor, string? chain) =>
@@ -122,7 +129,7 @@ internal sealed class FactorInstances(StarterFactor factor, StarterQuestion ques
         {
             { Underlying: { } underlying } => $"kind: peg-market, underlying: {Quote(underlying.Market)}, {peg}",
             { IsPegged: true } => $"kind: peg-market, {peg}",
-            _ => $"kind: merton-jump-market, spot: {price}, volatility: 80 %/yr",
+            _ => $"kind: merton-jump-market, spot: {price}, volatility: {Volatility}",
         };
     }
 

@@ -3,25 +3,9 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Positions;
 using ScenarioGrid.Kernel.Reserves;
 using ScenarioGrid.Kernel.Units;
-using static ScenarioGrid.Engine.Yaml.YamlText;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Lending;
-
-/// <summary>A limit of a generated campaign.</summary>
-/// <param name="Subject">The measure with any statistic, such as "lending.badDebt.p95".</param>
-/// <param name="Bound">The comparison and the value.</param>
-/// <param name="Origin">The comment that says where the value comes from.</param>
-internal sealed record StarterLimit(string Subject, string Bound, string Origin)
-{
-    /// <summary>The limit as a YAML scalar.</summary>
-    public string Scalar => Subject.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '_' or '*')
-        ? $"{Subject} {Bound}"
-        : Quote($"{Subject} {Bound}");
-
-    /// <summary>The limit as an item of the section <c>limits</c>.</summary>
-    public string Line => $"  - {Scalar}  # {Origin}";
-}
 
 /// <summary>The three limits that judge a lender and any change of its terms.</summary>
 /// <remarks>
@@ -113,8 +97,9 @@ internal sealed class LendingLimits(string lender, PositionBook book, StarterQue
         }
     }
 
-    /// <summary>Reports each collateral whose failure would cost more than its limit.</summary>
-    public void ReportUnaccepted(MissingOptions missing)
+    /// <summary>Returns each collateral whose failure would cost more than its limit, with that loss in dollars.
+    /// </summary>
+    public IEnumerable<(string Asset, double Loss)> ListUnaccepted()
     {
         foreach (var reserve in Collaterals)
         {
@@ -122,7 +107,7 @@ internal sealed class LendingLimits(string lender, PositionBook book, StarterQue
             var loss = GetLoss(_proposed, reserve.Index);
             if (isAccepted ? loss > amount : NeedsLimit(reserve) && loss >= DefaultFailureLimit)
             {
-                missing.AddLoss(reserve.Asset.Name, loss);
+                yield return (reserve.Asset.Name, loss);
             }
         }
     }

@@ -1,6 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Units;
 
 namespace ScenarioGrid.Starters.Lending;
@@ -21,15 +20,6 @@ public sealed class MissingOptions
 
     /// <summary>True if there is such a factor.</summary>
     public bool LacksOracles => _oracles.Count > 0;
-
-    /// <summary>The oracles as the section <c>missing</c> of a campaign, or nothing.</summary>
-    internal IEnumerable<string> Section => LacksOracles
-        ?
-        [
-            "missing:  # A market feed stands in. State the real oracle, then delete its line.",
-            .. _oracles.Select(factor => $"  - {YamlText.Quote($"the oracle of {factor}")}"),
-        ]
-        : [];
 
     /// <summary>Returns the reasons, and then all options on one line. It is null if nothing is missing.</summary>
     /// <param name="oracleHints">Sentences that help the user to find the types of the oracles.</param>
@@ -62,14 +52,17 @@ public sealed class MissingOptions
         return lines.Count == 0 ? null : string.Join('\n', lines);
     }
 
+    /// <summary>Returns the entry under <c>missing</c> for the unknown oracle of a price factor.</summary>
+    internal static MissingFact AskForOracle(string factor) => new(
+        $"the oracle of {factor}",
+        $"A market feed stands in. State the real one, or give {ShellCommand.Option("--oracle", factor, "TYPE")}.");
+
     /// <summary>Returns an amount that is about 5 % above a loss, such as 142M.</summary>
     internal static string SuggestAmount(double loss) =>
         QuantityFormat.Text(QuantityFormat.Rounded(Headroom * loss, SignificantDigits), Count.Info);
 
     internal void AddOracle(string factor) => _oracles.Add(factor);
 
-    /// <summary>Adds a collateral whose failure costs more than its limit. The largest of several losses counts.
-    /// </summary>
-    internal void AddLoss(string asset, double loss) =>
-        _losses[asset] = Math.Max(loss, _losses.GetValueOrDefault(asset));
+    /// <summary>Adds a collateral whose failure costs more than its limit.</summary>
+    internal void AddLoss(string asset, double loss) => _losses[asset] = loss;
 }

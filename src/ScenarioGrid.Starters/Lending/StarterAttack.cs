@@ -37,12 +37,12 @@ internal sealed record StarterAttack(StarterFactor Factor, BookAsset Asset, doub
         }
 
         var fall = (int)Math.Round(100 * (1 - first.LoanShare));
-        yield return $"    # The oracle of {Quote(first.Asset.Name)} can stay above the market. Borrowing against it "
+        yield return $"# The oracle of {Quote(first.Asset.Name)} can stay above the market. Borrowing against it "
             + $"and defaulting needs a fall of over {fall} %.";
-        yield return $"    - {{at: 6h, attack: stale-price-borrow, lending: lending, venue: {first.Venue}}}";
+        yield return $"- {{at: 6h, attack: stale-price-borrow, lending: lending, venue: {first.Venue}}}";
         foreach (var other in others)
         {
-            yield return $"    # NOT TESTED: the same attack with attackAsset: {Quote(other.Asset.Name)} and venue: "
+            yield return $"# NOT TESTED: the same attack with attackAsset: {Quote(other.Asset.Name)} and venue: "
                 + $"{other.Venue}. It needs a run of its own.";
         }
     }

@@ -22,9 +22,6 @@ public sealed class StarterCampaign
     /// <summary>The fall of a long-tail token against which a proposal lends more, in percent (assumed).</summary>
     private const int LongTailCrash = 50;
 
-    internal const string UncertaintiesHeading =
-        "uncertainties:  # ASSUMED: stress cases, in which the limits must hold too";
-
     private readonly StarterQuestion _question;
     private readonly PositionBook _book;
     private readonly BookExposure _exposure;
@@ -183,25 +180,22 @@ public sealed class StarterCampaign
             missing.AddOracle(factor.Name);
         }
 
-        _limits.ReportUnaccepted(missing);
+        foreach (var (asset, loss) in _limits.ListUnaccepted())
+        {
+            missing.AddLoss(asset, loss);
+        }
     }
 
     /// <summary>Returns the factors of some assets, as far as their prices move.</summary>
     private List<StarterFactor> GetFactors(IEnumerable<int>? assets) =>
         [.. _factors.IntersectBy((assets ?? []).Select(asset => _book.Assets[asset].Factor), factor => factor.Name)];
 
-    private string FormatFactor(StarterFactor factor) =>
-        new FactorInstances(factor, _question, _files.Imported).Format();
-
-    private static string FormatStress(StarterShock shock) =>
-        $"{shock.Format()}\n{StarterShock.FormatFlight(shock.Factor.Prefix, $"{shock.Factor.Prefix}-venue")}";
-
-    /// <summary>Returns the alternatives to the scenario's shocks.</summary>
+    /// <summary>Adds the alternatives to the scenario's shocks.</summary>
     /// <remarks>
     /// A proposal must pass the opposite moves too. They are listed as separate cases, because a rally among the
     /// levels of an uncertainty could replace the crash in the combined case.
     /// </remarks>
-    private string[] FormatAlternatives(StarterShock[] shocks)
+    private void AddAlternatives(CampaignWriter writer, StarterShock[] shocks)
     {
         var falling = GetFactors(_proposal?.Risks.Collaterals);
         var rising = GetFactors(_proposal?.Risks.Debts);
@@ -219,18 +213,21 @@ public sealed class StarterCampaign
         var hasRally = changed.Count > 0 && opposite.Exists(shock => shock.IsCrash);
         var varied = shocks.Where(shock => opposite.Contains(shock) || (hasRally && shock.IsCrash)).ToList();
         var reversed = Array.FindAll(shocks, s => s.CanHarmDrawnInReverse(_book, _factors, _exposure.DefaultLimit));
-        var discounts = StarterShock.ListDiscountCases(shocks).Select(settings => $"    - {FlowMap(settings)}");
+        var discounts = StarterShock.ListDiscountCases(shocks).Select(settings => $"- {FlowMap(settings)}");
         var (flashCrashes, flashLabels) = StarterShock.ListFlashCrashes(shocks, opposite.Contains);
-        var flashCases = FormatSection(FlashCrash.Comment, flashCrashes.ConvertAll(c => $"    - {FlowMap(c)}"));
+        var flashCases = flashCrashes.ConvertAll(settings => $"- {FlowMap(settings)}");
+        flashCases.InsertRange(0, flashCases.Count > 0 ? [FlashCrash.Comment] : []);
         var withdrawals = _withdrawal.FormatCase(shocks);
         string[] cases = [.. discounts, .. FormatDraws(shocks, reversed), .. flashCases, .. withdrawals];
         var cancelled = shocks.Where(shock => shock.IsCrash && reversed.Any(other => other.IsCrash));
         var flashing = shocks.Where(shock => shock.IsCrash && shock.Factor.IsLongTail);
         var resized = varied.Union(reversed).Union(cancelled).Union(flashing);
-        string[] labels = [.. FormatLabels([.. resized]), .. flashLabels];
+        writer.Labels.AddRange([.. FormatLabels(resized), .. flashLabels]);
         if (changed.Count == 0)
         {
-            return [UncertaintiesHeading, "  cases:", .. cases, .. FormatAssumptions(shocks, opposite), .. labels];
+            writer.StressCases.AddRange(cases);
+            writer.Assumptions.AddRange(FormatAssumptions(shocks, opposite));
+            return;
         }
 
         static string GetDepth(StarterFactor factor) => $"{factor.Prefix}-venue.depthScale";
@@ -240,19 +237,15 @@ public sealed class StarterCampaign
             var move = MovesAsset(shock)
                 ? $"{shock.Name}.size: {StarterShock.Intensify(shock.OppositeSize)} %{string.Concat(depths)}"
                 : $"{shock.Name}.size: {shock.OppositeSize} %";
-            return $"    - {{{move}{FormatUnmoved(shocks, shock)}}}";
+            return $"- {{{move}{FormatUnmoved(shocks, shock)}}}";
         }
 
         var intensified = shocks.Where(shock => shock.IsIntensified && MovesAsset(shock));
         var severity = StarterShock.StressSeverity.ToString(CultureInfo.InvariantCulture);
-        return
-        [
-            UncertaintiesHeading,
-            .. changed.Select(factor => $"  {GetDepth(factor)}: [0.5]"),
-            .. intensified.Select(shock => $"  {shock.Name}.severity: [{severity}]"),
-            "  cases:", .. opposite.Select(FormatCase), .. cases, .. FormatAssumptions(shocks.Except(varied), []),
-            .. labels,
-        ];
+        writer.Uncertainties.AddRange(changed.Select(factor => $"{GetDepth(factor)}: [0.5]"));
+        writer.Uncertainties.AddRange(intensified.Select(shock => $"{shock.Name}.severity: [{severity}]"));
+        writer.StressCases.AddRange([.. opposite.Select(FormatCase), .. cases]);
+        writer.Assumptions.AddRange(FormatAssumptions(shocks.Except(varied), []));
     }
 
     /// <summary>Returns the settings that cancel other crashes during a rally, because markets are correlated.
@@ -266,19 +259,19 @@ public sealed class StarterCampaign
     private static string[] FormatDraws(StarterShock[] shocks, StarterShock[] reversed)
     {
         static string FormatDraw(string moves) =>
-            $"    - {{{moves}lending.largestBorrowerDraw: 100 %, judgedBy: median}}";
+            $"- {{{moves}lending.largestBorrowerDraw: 100 %, judgedBy: median}}";
 
         // The move comes first, because a headline shows only the start of a long label.
         var moves = reversed.Select(s => $"{s.Name}.size: {s.OppositeSize} %{FormatUnmoved(shocks, s)}, ");
         return
         [
-            "    # The largest borrowers of each price factor draw to the maximum LTV, within caps and cash.",
+            "# The largest borrowers of each price factor draw to the maximum LTV, within caps and cash.",
             .. moves.Append("").Select(FormatDraw),
         ];
     }
 
     /// <summary>Returns the other plausible sizes of shocks.</summary>
-    private static string[] FormatAssumptions(IEnumerable<StarterShock> shocks, List<StarterShock> opposite)
+    private static List<string> FormatAssumptions(IEnumerable<StarterShock> shocks, List<StarterShock> opposite)
     {
         var lines = new List<string>();
         foreach (var shock in shocks)
@@ -287,22 +280,19 @@ public sealed class StarterCampaign
             var sizes = new[] { reversed, shock.AssumedDiscount }.OfType<string>().ToList();
             if (sizes.Count > 0)
             {
-                lines.Add($"  {shock.Name}.size: [{string.Join(", ", sizes.Select(size => $"{size} %"))}]");
+                lines.Add($"{shock.Name}.size: [{string.Join(", ", sizes.Select(size => $"{size} %"))}]");
             }
         }
 
-        return FormatSection("assumptions:  # other plausible moves", lines);
+        return lines;
     }
 
-    private string[] FormatLabels(List<StarterShock> varied)
-    {
-        var lines = varied.ConvertAll(shock => $"  {shock.Name}.size: {Label(shock.Factor.Name, "price change")}");
-        lines.AddRange(_proposal?.Labels.Select(label => $"  {label}") ?? []);
-        return ["labels:", .. lines, "  lending.largestBorrowerDraw: Largest borrower's credit drawn"];
-    }
-
-    private static string[] FormatSection(string heading, List<string> lines) =>
-        lines.Count > 0 ? [heading, .. lines] : [];
+    private IEnumerable<string> FormatLabels(IEnumerable<StarterShock> varied) =>
+    [
+        .. varied.Select(shock => $"{shock.Name}.size: {Label(shock.Factor.Name, "price change")}"),
+        .. _proposal?.Labels ?? [],
+        "lending.largestBorrowerDraw: Largest borrower's credit drawn",
+    ];
 
     private StarterShock ChooseShock(StarterFactor factor)
     {
@@ -315,99 +305,89 @@ public sealed class StarterCampaign
     {
         var shocks = Array.ConvertAll(_factors, ChooseShock);
         var attacks = StarterAttack.Find(_book, _factors, _question);
-        string[] lines =
-        [
-            FormatHeader(), .. _factors.Select(FormatFactor), FormatLender(attacks), .. FormatOptions(),
-            .. FormatCorrelations(_factors), "  stress:  # ASSUMED", .. shocks.Select(FormatStress),
-            .. _withdrawal.Stress, .. StarterAttack.Format(attacks), .. FormatAlternatives(shocks), FormatQuestion(),
-            .. missing.Section, "",
-        ];
-        return string.Join('\n', lines).ReplaceLineEndings("\n");
+        var writer = CreateWriter();
+        writer.Missing.AddRange(missing.Oracles.Select(MissingOptions.AskForOracle));
+        writer.Instances.AddRange(FormatChain());
+        writer.Instances.AddRange(_factors.SelectMany(f => new FactorInstances(f, _question, _files.Imported).Format()));
+        writer.Instances.AddRange(["", "lending:", .. FormatLender(attacks).Select(line => $"  {line}")]);
+        writer.Correlations.AddRange(FormatCorrelations(_factors));
+        writer.Stress.AddRange(shocks.SelectMany(shock => new[] { shock.Format(), shock.FormatFlight() }));
+        writer.Stress.AddRange([.. _withdrawal.Stress, .. StarterAttack.Format(attacks)]);
+        AddAlternatives(writer, shocks);
+        AddConfigurations(writer);
+        AddQuestion(writer);
+        return writer.Format();
     }
 
-    /// <remarks>With fewer than 256 paths, the tail of the objective, ES 95, would have about ten or fewer.</remarks>
-    private string FormatHeader()
+    private CampaignWriter CreateWriter()
     {
-        var included = new[] { _files.Imported?.File, _files.Markets }.OfType<string>().Select(Quote).ToList();
-        var include = included.Count > 0 ? $"include: [{string.Join(", ", included)}]\n" : "";
         var question = _proposal is not null
             ? "The current and the proposed terms are tested against a day of large price moves."
             : "Does the lender get through large price moves, and would a lower liquidation threshold help?";
-        return $$"""
-            # yaml-language-server: $schema=./scenariogrid.schema.json
-            # Replace every value that is marked ASSUMED. The depth of the venues usually matters most. To use quotes,
-            # replace depthAt2Percent by, for example, depth: {file: quotes.csv, sell: WETH, buy: USDC}.
-            version: 1
-            campaign: {{_files.Imported?.CampaignName ?? "my-lender"}}
-            draft: true  # Delete this line when the values are your own.
-            # Reports quote the description as it is. Update it if you change the book or the question.
-            description: {{Quote($"{question} Borrowers are assumed not to defend their positions.")}}
-            {{include}}seed: 1
-            paths: 256
-            scenario:
-              horizon: 24h
-              tick: 6m
-              instances:
-            {{FormatChain()}}
-            """;
+        var description = $"{question} Borrowers are assumed not to defend their positions.";
+        var writer = new CampaignWriter(_files.Imported?.CampaignName ?? "my-lender", description)
+        {
+            Horizon = "24h",
+            Tick = "6m",
+            Advice =
+            {
+                "The depth of the venues usually matters most. To use quotes, replace depthAt2Percent by, for example,",
+                "depth: {file: quotes.csv, sell: WETH, buy: USDC}.",
+            },
+        };
+        writer.Includes.AddRange(new[] { _files.Imported?.File, _files.Markets }.OfType<string>());
+        return writer;
     }
 
     /// <summary>Returns a chain whose gas is paid in ETH, with a market for ETH if the book has none.</summary>
-    private string FormatChain()
+    private string[] FormatChain()
     {
         var ether = _factors.Where(factor => factor.Prefix.EndsWith("eth", StringComparison.Ordinal))
             .Where(factor => FactorNames.IsMajor(factor.Name) || factor.Price >= FactorNames.MinMajorPrice)
             .MinBy(factor => factor.Prefix.Length);
         var market = ether is null ? "gas-token" : Quote(ether.Market);
-        var chain = $"    chain: {{kind: proof-of-stake-chain, market: {market}}}  # ASSUMED";
-        return ether is null ? $"    gas-token: {{kind: gbm-market, spot: 3000 USD}}  # ASSUMED\n{chain}" : chain;
+        var chain = $"chain: {{kind: proof-of-stake-chain, market: {market}}}  # ASSUMED";
+        return ether is null ? ["gas-token: {kind: gbm-market, spot: 3000 USD}  # ASSUMED", chain] : [chain];
     }
 
-    private string FormatLender(StarterAttack[] attacks)
+    private List<string> FormatLender(StarterAttack[] attacks)
     {
-        var kind = _files.Imported is { } imported
-            ? $"# Its rules and its book are in {imported.File}."
-            : FormatRules();
         var oracles = IsMaker ? $"oracle: {_factors[0].Prefix}-feed" : $"oracles: {FormatSlots("feed")}";
         var routers = IsMaker ? $"router: {_factors[0].Prefix}-venue" : $"routers: {FormatSlots("venue")}";
-        var lender = $"""
-
-                lending:
-                  {kind}
-                  chain: chain
-                  {oracles}
-                  {routers}  # where liquidators sell the collateral
-                  policy: passive  # ASSUMED: borrowers do not defend their positions
-            """;
+        List<string> lines = _files.Imported is { } imported
+            ? [$"# Its rules and its book are in {imported.File}."]
+            : [.. FormatRules().Split('\n')];
+        lines.AddRange(["chain: chain", oracles, $"{routers}  # where liquidators sell the collateral"]);
+        lines.Add("policy: passive  # ASSUMED: borrowers do not defend their positions");
         if (_proposal is { Risks.RaisesThreshold: true })
         {
-            lender += "\n      borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.";
+            lines.Add("borrowersAdapt: true  # Borrowers use the higher threshold. Without this it seems free.");
         }
 
-        lender += _withdrawal.LenderKeys;
+        lines.AddRange(_withdrawal.LenderKeys);
         var caps = _proposal?.OtherFilledCaps.ToLookup(cap => cap.Asset!, cap => $"fill{cap.Term}: true");
         if (caps is { Count: > 0 })
         {
             var assets = FlowMap(caps.Select(switches => $"{Quote(switches.Key)}: {FlowMap(switches)}"));
-            lender += $"\n      assets: {assets}  # Few loans use the changed terms yet, so new ones are added.";
+            lines.Add($"assets: {assets}  # Few loans use the changed terms yet, so new ones are added.");
         }
 
         if (attacks.Length > 0 && !IsMaker)
         {
-            lender += $"\n      attackAsset: {Quote(attacks[0].Asset.Name)}";
+            lines.Add($"attackAsset: {Quote(attacks[0].Asset.Name)}");
         }
 
-        return _files.Imported is not null ? lender : $"""
-            {lender}
-                  positions:
-                    file: {Quote(_files.Positions)}
-                    assets: {Quote(_files.Assets)}
-            """;
+        if (_files.Imported is null)
+        {
+            lines.AddRange(["positions:", $"  file: {Quote(_files.Positions)}", $"  assets: {Quote(_files.Assets)}"]);
+        }
+
+        return [.. lines, .. FormatOptions()];
     }
 
     private string FormatRules()
     {
-        const string Pooled = "kind: cdp-lending\n      rules: ";
+        const string Pooled = "kind: cdp-lending\nrules: ";
         return _question.Protocol switch
         {
             LendingProtocol.AaveV3 => Pooled + "aave-3.6  # ASSUMED: older deployments follow aave-3.0",
@@ -415,7 +395,7 @@ public sealed class StarterCampaign
             LendingProtocol.Maker => "kind: maker-lending",
             LendingProtocol.Compound when !IsCompoundV2 =>
                 "kind: compound-lending  # ASSUMED to be Compound v3, because the accounts owe a single asset",
-            LendingProtocol.Compound => $"{Pooled}compound-v2\n      {FormatCompoundFee()}",
+            LendingProtocol.Compound => $"{Pooled}compound-v2\n{FormatCompoundFee()}",
             _ => "kind: cdp-lending  # ASSUMED to follow Aave 3.6; set 'rules' for another protocol or version",
         };
     }
@@ -441,37 +421,36 @@ public sealed class StarterCampaign
         var options = _files.Options;
         var modes = options.ModesName is { } name && _files.Imported is null ? $"modes: {Quote(name)}" : null;
         return _files.FormatLayout().Prepend(modes).OfType<string>().Concat(_proposal?.Additions ?? [])
-            .Select(line => $"        {line}");
+            .Select(line => $"  {line}");
     }
 
-    internal static string[] FormatCorrelations(StarterFactor[] factors)
+    internal static IEnumerable<string> FormatCorrelations(StarterFactor[] factors)
     {
         // The pairs of two fitted markets have their correlations in the file of the markets.
         var free = factors.Where(factor => !factor.IsPegged)
             .ToLookup(factor => factor.FittedMarket is not null, factor => Quote(factor.Market));
         var mixedPairs = free[true].SelectMany(_ => free[false], (fitted, other) => $"{fitted}, {other}");
         var groups = free[false].Count() > 1 ? mixedPairs.Prepend(string.Join(", ", free[false])) : mixedPairs;
-        var entries = groups.Select(markets => $"    - {{between: [{markets}], correlation: 0.7}}");
-        string[] lines = ["  correlations:  # ASSUMED", .. entries];
-        return lines.Length > 1 ? lines : [];
+        return groups.Select(markets => $"- {{between: [{markets}], correlation: 0.7}}");
     }
 
     /// <summary>Returns the liquidation ratio, which Maker uses in place of a threshold.</summary>
     private static string Ratio(double threshold) => (1 / threshold).ToString("G8", CultureInfo.InvariantCulture);
 
-    private static string FormatProposal(ProposalSettings proposal)
+    private void AddConfigurations(CampaignWriter writer)
     {
-        var sweep = proposal.Sweep.Select(caps => $"sweep:  # Larger caps show where the limit breaks.\n  {caps}\n");
-        return $"current: {FlowMap(proposal.Current)}\npresets:\n  proposal: {FlowMap(proposal.Proposed)}\n"
-            + string.Concat(sweep);
+        if (_proposal is null)
+        {
+            writer.Configurations.AddRange(FormatCuts() is { } cuts ? [cuts] : []);
+            return;
+        }
+
+        writer.AddProposal(_proposal.Current, _proposal.Proposed);
+        writer.Configurations.AddRange(
+            _proposal.Sweep.Select(caps => $"sweep:  # Larger caps show where the limit breaks.\n  {caps}"));
     }
 
-    /// <summary>Returns a limit on the cost of a threshold cut to borrowers, which bad debt does not show.</summary>
-    private string FormatLiquidationLimit() => _proposal is { Risks.CutsThreshold: true }
-        ? $"\n  - lending.liquidatableAtOnce < {Dollars(0.01 * _exposure.Debt)}  # ASSUMED: 1 % of the debt"
-        : "";
-
-    private string FormatCuts()
+    private string? FormatCuts()
     {
         var collateral = _factors.SelectMany(factor => factor.Assets).Where(total => total.Asset.Threshold > 0.05)
             .Where(total => total.Supplied > 0).MaxBy(total => total.Supplied);
@@ -481,44 +460,41 @@ public sealed class StarterCampaign
                 sweep:
                   lending.liquidationRatio: [{{Ratio(now)}}, {{Ratio(now / 1.05)}}, {{Ratio(now / 1.1)}}]
                 current: {lending.liquidationRatio: {{Ratio(now)}}}
-
                 """;
         }
 
         var cut = collateral is null ? null : Quote($"lending.assets.{collateral.Asset.Name}.thresholdCut");
-        return cut is null ? "" : $$"""
+        return cut is null ? null : $$"""
             sweep:  # percentage points off the threshold of the largest volatile collateral
               {{cut}}: [0 %, 2 %, 5 %]
             current: {{{cut}}: 0 %}
             change:
               {{cut}}: {step: 3 points}  # ASSUMED: the largest cut in one proposal
-
             """;
     }
 
-    private string FormatQuestion()
+    private void AddQuestion(CampaignWriter writer)
     {
-        var sweep = _proposal is null ? FormatCuts() : FormatProposal(_proposal);
-        var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
-        var borrowerCosts = _question.Proposal is null
-            ? "disruption: minimise lending.liquidatableAtOnce"
-            : "liquidations: {report: lending.liquidated.mean}\n  penalties: {report: lending.bonusPaid.mean}";
         var changesLtv = _question.Proposal?.Changes.Any(change =>
             change is { Setting.Term: BookTerm.Ltv or BookTerm.LiquidationThreshold, Current: > 0, Proposed: > 0 });
-        var ltv = changesLtv == false ? "" : $"""
+        writer.Objectives.Add("loss: minimise lending.badDebt.es95");
+        if (changesLtv != false)
+        {
+            var worth = Dollars(Math.Max(1, LtvWorthShare * _exposure.Debt));
+            writer.Objectives.AddRange(["ltv:", "  maximise: lending.capitalEfficiency.mean"]);
+            writer.Objectives.Add($"  worth: {worth} per point  # ASSUMED: 0.03 % of the debt");
+        }
 
-              ltv:
-                maximise: lending.capitalEfficiency.mean
-                worth: {worth} per point  # ASSUMED: 0.03 % of the debt
-            """;
-        var limits = _limits.LimitLossRates().Concat(_limits.LimitFailureLosses()).Concat(_withdrawal.Limits)
-            .Prepend(_limits.LimitBadDebt(_files.Imported?.RealisedBadDebt ?? 0));
-        return $"""
-            {sweep}objectives:
-              loss: minimise lending.badDebt.es95{ltv}
-              {borrowerCosts}
-            limits:
-            {string.Join('\n', limits.Select(limit => limit.Line))}
-            """ + FormatLiquidationLimit();
+        writer.Objectives.AddRange(_question.Proposal is null
+            ? ["disruption: minimise lending.liquidatableAtOnce"]
+            : ["liquidations: {report: lending.liquidated.mean}", "penalties: {report: lending.bonusPaid.mean}"]);
+        writer.Limits.Add(_limits.LimitBadDebt(_files.Imported?.RealisedBadDebt ?? 0));
+        writer.Limits.AddRange([.. _limits.LimitLossRates(), .. _limits.LimitFailureLosses(), .. _withdrawal.Limits]);
+        if (_proposal is { Risks.CutsThreshold: true })
+        {
+            // Bad debt does not show the cost of a threshold cut to borrowers.
+            var bound = $"< {Dollars(0.01 * _exposure.Debt)}";
+            writer.Limits.Add(new StarterLimit("lending.liquidatableAtOnce", bound, "ASSUMED: 1 % of the debt"));
+        }
     }
 }

@@ -13,6 +13,9 @@ namespace ScenarioGrid.Starters.Lending;
 /// <param name="Assets">The assets that follow it and that an account holds or will hold, largest first.</param>
 internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> Assets)
 {
+    /// <summary>The end of the name of the asset that a bridge locks.</summary>
+    public const string LockedSuffix = "-LOCKED";
+
     /// <summary>The name of its market in the file of markets, or null if the market is assumed.</summary>
     public string? FittedMarket { get; private init; }
 
@@ -135,7 +138,7 @@ internal sealed record StarterFactor(string Name, IReadOnlyList<AssetExposure> A
     /// <summary>Returns the factor of a bridged token, after one for the locked asset if it has no other peg.</summary>
     public StarterFactor[] AsBridged()
     {
-        var locked = this with { Name = $"{Name}-LOCKED", StatedOracle = null };
+        var locked = this with { Name = Name + LockedSuffix, StatedOracle = null };
         var peg = new FactorPeg(locked.Name, "a bridge backs it");
         return HasKnownPeg ? [this] : [locked, this with { Peg = peg, PegTarget = locked }];
     }

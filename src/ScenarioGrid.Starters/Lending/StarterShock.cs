@@ -39,11 +39,12 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     public bool IsIntensified => !HasDiscountCase || Size > 0;
 
     /// <summary>The deepest plausible discount in percent. The limit on the failure loss covers the rest.</summary>
-    private static string DeeperDiscount => Intensify(-Discount);
+    public static string DeeperDiscount => Intensify(-Discount);
 
     private bool IgnoresDiscount => Factor.IsPegged && Factor.Oracle.Type != OracleType.Market;
 
-    private bool HasDiscountCase => IgnoresDiscount && Factor.Oracle.Type != OracleType.Fixed;
+    /// <summary>True if the oracle ignores a discount, which must then be tested at its deepest.</summary>
+    public bool HasDiscountCase => IgnoresDiscount && Factor.Oracle.Type != OracleType.Fixed;
 
     public string Name => Factor.Prefix + (Factor.IsPegged, Size < 0) switch
     {
@@ -93,19 +94,28 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     /// A discount that the oracle ignores stops liquidations, so it is worst from the start of the crash. One that the
     /// oracle reports causes liquidations, so it is worst once the crash has weakened the loans and the venues.
     /// </remarks>
-    public string Format()
+    /// <param name="percent">The size, if it differs from <see cref="Size"/>.</param>
+    public string Format(string? percent = null)
     {
         var onset = Factor.IsPegged && !IgnoresDiscount ? "12h" : "6h";
         var duration = Factor.IsPegged ? "2h" : "12h";
-        var size = Size.ToString("+0;-0", CultureInfo.InvariantCulture);
-        return $"    - {{at: {onset}, name: {Name}, shock: price-jump, market: {YamlText.Quote(Factor.Market)}, "
+        var size = percent ?? Size.ToString("+0;-0", CultureInfo.InvariantCulture);
+        return $"- {{at: {onset}, name: {Name}, shock: price-jump, market: {YamlText.Quote(Factor.Market)}, "
             + $"size: {size} %, fall: {duration}}}";
     }
 
     /// <summary>Returns the entry of the flight of liquidity that accompanies a price move.</summary>
-    public static string FormatFlight(string prefix, string venue) =>
-        $"    - {{at: 6h, name: {prefix}-flight, shock: liquidity-flight, venue: {venue}, halfLife: 2h}}"
-        + "  # half of the depth leaves";
+    public string FormatFlight() =>
+        $"- {{at: 6h, name: {Factor.Prefix}-flight, shock: liquidity-flight, venue: {Factor.Prefix}-venue, "
+        + "halfLife: 2h}  # half of the depth leaves";
+
+    /// <summary>Returns the move in the other direction.</summary>
+    public StarterShock Reverse() => this with { Size = OppositeSize, OppositeSize = Size };
+
+    /// <summary>Returns the fall of a factor, whose rise harms no lender.</summary>
+    public static StarterShock CreateFall(StarterFactor factor) => factor.IsPegged
+        ? new(factor, -Discount, Premium, IsOppositeHarmful: false)
+        : new(factor, -Move, Move, IsOppositeHarmful: false);
 
     /// <summary>Chooses the direction that makes more debt liquidatable, or else the one that lowers equity.</summary>
     /// <param name="book">The book.</param>
@@ -115,8 +125,7 @@ internal sealed record StarterShock(StarterFactor Factor, int Size, int Opposite
     {
         var moving = factors.Where(other => other == factor || other.Underlying?.Name == factor.Name).ToList();
         var names = moving.Select(other => other.Name).ToHashSet();
-        var fall = factor.IsPegged ? -Discount : -Move;
-        var rise = factor.IsPegged ? Premium : Move;
+        var (_, fall, rise, _) = CreateFall(factor);
         var afterFall = GetShareAtRisk(book, names, fall);
         var afterRise = GetShareAtRisk(book, names, rise);
         var isRiseWorse = Math.Max(afterFall, afterRise) >= MinShareAtRisk

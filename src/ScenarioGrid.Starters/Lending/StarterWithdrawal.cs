@@ -17,12 +17,12 @@ internal sealed class StarterWithdrawal(IReadOnlyList<Reserve> reserves)
 
     /// <summary>The entries of the stress schedule, which only <see cref="FormatCase"/> enables.</summary>
     public IEnumerable<string> Stress => reserves.Select(reserve =>
-        $"    - {{at: 1h, name: {GetName(reserve)}, shock: liquidity-flight, venue: lending, "
+        $"- {{at: 1h, name: {GetName(reserve)}, shock: liquidity-flight, venue: lending, "
         + $"asset: {Quote(reserve.Asset.Name)}, fraction: 0 %, halfLife: 10m}}");
 
     /// <summary>The further lines of the lender. A run of unknown speed would empty a reserve at any rate.</summary>
-    public string LenderKeys =>
-        reserves.Count == 0 ? "" : "\n      depositRunSpeed: 0 /yr  # ASSUMED: only the stated withdrawal leaves";
+    public IEnumerable<string> LenderKeys =>
+        reserves.Count == 0 ? [] : ["depositRunSpeed: 0 /yr  # ASSUMED: only the stated withdrawal leaves"];
 
     /// <summary>The limit on the queue, if any rate changes.</summary>
     public IEnumerable<StarterLimit> Limits => reserves.Count == 0 ? [] : [LimitQueue()];
@@ -39,8 +39,8 @@ internal sealed class StarterWithdrawal(IReadOnlyList<Reserve> reserves)
     {
         var fractions = reserves.Select(reserve => $"{GetName(reserve)}.fraction: {Percent(WithdrawnShare)}");
         string[] settings = [.. fractions, "lending.fillToKink: true", .. shocks.Select(s => $"{s.Name}.severity: 0")];
-        const string Comment = "    # Borrowers have filled the reserves to their kinks, and depositors leave.";
-        return reserves.Count == 0 ? [] : [Comment, $"    - {FlowMap(settings)}"];
+        const string Comment = "# Borrowers have filled the reserves to their kinks, and depositors leave.";
+        return reserves.Count == 0 ? [] : [Comment, $"- {FlowMap(settings)}"];
     }
 
     private static string GetName(Reserve reserve) =>

@@ -1,5 +1,7 @@
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Starters.Lending;
+using ScenarioGrid.Starters.Perpetuals;
 using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Options;
@@ -22,8 +24,8 @@ public sealed record MarginTerm(ParameterInfo Parameter, double Today, double Pr
 /// <param name="depth">The depth of the underlying that the user gives, or null.</param>
 public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginTerm> terms, StarterDepth? depth)
 {
-    /// <summary>The insurance fund as a share of the notional value of all long positions (assumed).</summary>
-    private const double FundShare = 0.01;
+    /// <summary>The setting by which the largest accounts first withdraw all that they may.</summary>
+    internal const string Withdrawals = "withdrawingAccounts: 2";
 
     /// <summary>The share of all positions that a new margin may make liquidatable at once (assumed).</summary>
     private const double LiquidatedShare = 0.01;
@@ -32,95 +34,86 @@ public sealed class OptionExchangeStarter(DeskFiles files, IReadOnlyList<MarginT
     private readonly double _notional = files.Book.Combine(market: 0).Notional;
 
     /// <summary>The fund. Half of the notional value of all positions is long.</summary>
-    private string Fund => Dollars(FundShare * _notional / 2);
+    private double Fund => QuantityFormat.Rounded(ExchangeLimits.FundShare * _notional / 2, 2);
 
     /// <summary>The size of the instant moves (assumed).</summary>
-    private string Gap => Percent(files.IsMajor ? 0.2 : 0.4);
+    private string Gap => Percent(ExchangeFactor.GetMove(files.IsMajor));
 
     /// <summary>Returns the YAML.</summary>
-    public string Format() => (FormatScenario() + FormatProposal() + FormatQuestion()).ReplaceLineEndings("\n");
-
-    private string FormatScenario()
+    public string Format()
     {
         var subject = _changes.Count > 0 ? "the proposed margin" : "today's margin";
+        var description = $"Under {subject}, does the insurance fund cover an instant move of {files.Market.Name} in "
+            + "either direction? The two largest accounts on each side first withdraw all that they may. "
+            + "No account hedges.";
+        var writer = new CampaignWriter("options-exchange", description)
+        {
+            Paths = 80,
+            Horizon = "1h",
+            Tick = "1m",
+            Advice = { "Terms that are not listed are Derive's." },
+        };
+        if (depth is null && !files.IsMajor)
+        {
+            writer.Missing.Add(new MissingFact($"the depth of {files.Market.Name}", "State it in the venue."));
+        }
+
+        writer.Instances.Add(FormatInstances());
+        writer.Stress.Add("# The move is instant, because auctions finish during a slow one.");
+        writer.Stress.Add($"- {{name: gap, at: 1m, shock: price-jump, market: underlying, size: -{Gap}, fall: 0s}}");
+        writer.StressCases.Add($"- {{gap.size: +{Gap}}}");
+        writer.Objectives.Add("margin: minimise exchange.requiredMargin.mean");
+        writer.Limits.Add(new ExchangeLimits("exchange", _notional / 2).LimitBadDebt(Fund));
+        AddProposal(writer);
+        return writer.Format();
+    }
+
+    private string FormatInstances()
+    {
         var assumedDepth = files.IsMajor ? "100M" : "5M";
         var venueDepth = depth is null
             ? $"depthAt2Percent: {assumedDepth} USD}}  # ASSUMED: where liquidators hedge"
             : $"{depth.Format(files.Market.Spot)}}}";
-        var missing = depth is null && !files.IsMajor
-            ? $"\nmissing:  # State it, then delete these lines.\n  - the depth of {files.Market.Name}"
-            : "";
         var stated = terms.Where(term => !term.IsChanged)
-            .Select(term => $"\n      {term.Parameter.Name}: {term.Format(term.Today)}");
+            .Select(term => $"\n  {term.Parameter.Name}: {term.Format(term.Today)}");
         var adapts = _changes.Count > 0
-            ? "\n      tradersAdapt: true  # Traders use a lower margin, and meet a higher one."
+            ? "\n  tradersAdapt: true  # Traders use a lower margin, and meet a higher one."
             : "";
-        var spot = ExactDollars(files.Market.Spot);
         var volatility = Percent(Math.Round(files.Volatility, 3));
-        var assetClass = files.IsMajor ? "major" : "long-tail";
+        var fundShare = Percent(ExchangeLimits.FundShare);
         return $$"""
-            # yaml-language-server: $schema=scenariogrid.schema.json
-            # Replace the values that are marked ASSUMED. Terms that are not listed are Derive's.
-            version: 1
-            campaign: options-exchange
-            draft: true  # Delete this line when the values are your own.{{missing}}
-            description: >-
-              Under {{subject}}, does the insurance fund cover an instant move of {{files.Market.Name}} in either
-              direction? The two largest accounts on each side first withdraw all that they may. No account hedges.
-            paths: 80
-            scenario:
-              horizon: 1h
-              tick: 1m
-              instances:
-                underlying:
-                  kind: gbm-market
-                  spot: {{spot}}
-                  volatility: {{volatility}}/yr  # the quote nearest to 30 days
-                  assetClass: {{assetClass}}  # ASSUMED
-                venue: {kind: aggregator-venue, market: underlying, {{venueDepth}}
-                feed: {kind: push-feed, market: underlying, heartbeat: 3s, latency: 1s}  # ASSUMED
-                surface: {kind: volatility-surface, market: underlying, interval: 1m, quotes: {{files.Quotes}}}
-                exchange:
-                  kind: portfolio-margin
-                  oracle: feed
-                  surface: surface
-                  router: venue
-                  positions: {{files.Positions}}{{string.Concat(stated)}}
-                  initialInsuranceFund: {{Fund}}  # ASSUMED: {{Percent(FundShare)}} of the open interest
-                  withdrawingAccounts: 2  # Clearing houses test their fund against the two largest.{{adapts}}
-              stress:  # ASSUMED. The move is instant, because auctions finish during a slow one.
-                - {name: gap, at: 1m, shock: price-jump, market: underlying, size: -{{Gap}}, fall: 0s}
-            uncertainties:  # stress cases, in which the limits must hold too
-              cases:
-                - {gap.size: +{{Gap}}}
-
+            underlying:
+              kind: gbm-market
+              spot: {{ExactDollars(files.Market.Spot)}}
+              volatility: {{volatility}}/yr  # the quote nearest to 30 days
+              assetClass: {{(files.IsMajor ? "major" : "long-tail")}}  # ASSUMED
+            venue: {kind: aggregator-venue, market: underlying, {{venueDepth}}
+            feed: {{ExchangeInstances.FormatFeed("underlying")}}
+            surface: {kind: volatility-surface, market: underlying, interval: 1m, quotes: {{files.Quotes}}}
+            exchange:
+              kind: portfolio-margin
+              oracle: feed
+              surface: surface
+              router: venue
+              positions: {{files.Positions}}{{string.Concat(stated)}}
+              initialInsuranceFund: {{Dollars(Fund)}}  # ASSUMED: {{fundShare}} of the open interest
+              {{Withdrawals}}  # Clearing houses test their fund against the two largest.{{adapts}}
             """;
     }
 
-    private string FormatProposal()
+    private void AddProposal(CampaignWriter writer)
     {
-        string FormatValues(Func<MarginTerm, double> getValue) =>
-            FlowMap(_changes.Select(term => $"exchange.{term.Parameter.Name}: {term.Format(getValue(term))}"));
+        IEnumerable<string> FormatValues(Func<MarginTerm, double> getValue) =>
+            _changes.Select(term => $"exchange.{term.Parameter.Name}: {term.Format(getValue(term))}");
 
-        var mark = _changes.TrueForAll(term => term.IsStated) ? "" : "  # ASSUMED: Derive's terms";
-        return _changes.Count == 0 ? "" : $"""
-            current: {FormatValues(term => term.Today)}{mark}
-            presets:
-              proposal: {FormatValues(term => term.Proposed)}
+        if (_changes.Count > 0)
+        {
+            var mark = _changes.TrueForAll(term => term.IsStated) ? "" : "  # ASSUMED: Derive's terms";
+            writer.AddProposal(FormatValues(term => term.Today), FormatValues(term => term.Proposed), mark);
+        }
 
-            """;
-    }
-
-    private string FormatQuestion()
-    {
-        var liquidatable = $"\n  - exchange.liquidatableAtStart.mean < {Dollars(LiquidatedShare * _notional)}  "
-            + $"# ASSUMED: {Percent(LiquidatedShare)} of all positions";
-        return $$"""
-            objectives:
-              margin: minimise exchange.requiredMargin.mean
-            limits:
-              - exchange.badDebt.p95 < {{Fund}}  # ASSUMED: the initial insurance fund{{liquidatable}}
-
-            """;
+        var origin = $"ASSUMED: {Percent(LiquidatedShare)} of all positions";
+        var bound = $"< {Dollars(LiquidatedShare * _notional)}";
+        writer.Limits.Add(new StarterLimit("exchange.liquidatableAtStart.mean", bound, origin));
     }
 }

@@ -24,8 +24,8 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
     /// <summary>True for Bitcoin and Ether. All other markets are assumed to be thin.</summary>
     internal bool IsMajor => MarginMarket.IsMajor(Name);
 
-    /// <summary>The size of its crash and of its squeeze (assumed).</summary>
-    internal double Move => IsMajor ? 0.2 : 0.4;
+    /// <summary>The size of its crash and of its squeeze.</summary>
+    internal double Move => GetMove(IsMajor);
 
     /// <summary>The indices of the markets that follow it.</summary>
     internal IReadOnlyList<int> Markets { get; private init; } = [];
@@ -71,6 +71,9 @@ public sealed record ExchangeFactor(string Name, double Price, OpenInterest Inte
         var endings = InstanceNames.GetEndings(factors.ConvertAll(factor => factor.Prefix));
         return [.. factors.Zip(endings, (factor, ending) => factor with { Ending = ending })];
     }
+
+    /// <summary>Returns the size of a crash and of a squeeze of an exchange's market (assumed).</summary>
+    internal static double GetMove(bool isMajor) => isMajor ? 0.2 : 0.4;
 
     private static void Check(List<ExchangeFactor> factors, IEnumerable<string> changedMarkets)
     {

@@ -23,21 +23,8 @@ namespace ScenarioGrid.Starters.Perpetuals;
 public sealed class ExchangeStarter(
     MarginBook book, MarginProposal? proposal, StarterFiles files, IReadOnlyDictionary<string, StarterDepth> depths)
 {
-    /// <summary>The depth at 2 % as a share of a factor's larger side.</summary>
-    private const double DepthShare = 0.05;
-
-    private const double MinDepth = 10_000;
-
-    /// <summary>The insurance fund and the backstop vault as shares of the book's larger side.</summary>
-    private const double FundShare = 0.01;
-
+    /// <summary>The backstop vault as a share of the book's larger side.</summary>
     private const double BackstopShare = 0.05;
-
-    /// <summary>The share of its equity that the backstop vault may lose.</summary>
-    private const double BackstopLossShare = 0.2;
-
-    /// <summary>The share of the book's larger side that other traders may lose.</summary>
-    private const double TradersLossShare = 0.001;
 
     /// <summary>The share of the book's larger side that a new margin may liquidate at once.</summary>
     private const double LiquidatedShare = 0.01;
@@ -47,7 +34,7 @@ public sealed class ExchangeStarter(
     private readonly IReadOnlyList<ExchangeFactor> _factors = ExchangeFactor.List(book, proposal);
     private readonly double _largerSide = OpenInterest.Sum(book.GetOpenInterests()).LargerSide;
 
-    private double Fund => QuantityFormat.Rounded(FundShare * _largerSide, 2);
+    private double Fund => QuantityFormat.Rounded(ExchangeLimits.FundShare * _largerSide, 2);
 
     private double Backstop => QuantityFormat.Rounded(BackstopShare * _largerSide, 2);
 
@@ -94,30 +81,25 @@ public sealed class ExchangeStarter(
                 $"without a cap, {market} has no size to simulate; give the largest amount that you expect as its cap");
         }
 
-        string[] lines =
-        [
-            "# yaml-language-server: $schema=./scenariogrid.schema.json",
-            "# Replace every value that is marked ASSUMED. The depths, the fund and the backstop vault matter most.",
-            "version: 1",
-            "campaign: my-exchange",
-            "draft: true  # Delete this line when the values are your own.",
-            .. FormatDescription(),
-            .. FormatMissing(),
-            "seed: 1",
-            "paths: 256",
-            "scenario:",
-            "  horizon: 3h",
-            "  tick: 30s",
-            "  instances:",
-            .. _factors.SelectMany(FormatFactor).Concat(FormatExchange()).Select(line => $"    {line}".TrimEnd()),
-            .. FormatCorrelations(),
-            .. FormatStress(),
-            .. FormatCases(),
-            .. FormatLabels(),
-            .. proposal is null ? [] : FormatProposal(proposal.Changes),
-            .. FormatLimits(),
-        ];
-        return string.Join('\n', lines) + "\n";
+        var writer = new CampaignWriter("my-exchange", Describe())
+        {
+            Horizon = "3h",
+            Tick = "30s",
+            Advice = { "The depths, the fund and the backstop vault matter most." },
+        };
+        writer.Missing.AddRange(ListMissing());
+        writer.Instances.AddRange(_factors.SelectMany(FormatFactor).Concat(FormatExchange()));
+        writer.Correlations.AddRange(FormatCorrelations());
+        writer.Stress.AddRange(FormatStress());
+        writer.StressCases.AddRange(FormatCases());
+        writer.Labels.AddRange(FormatLabels());
+        if (proposal is not null)
+        {
+            writer.AddProposal(FormatValues(change => change.Current), FormatValues(change => change.Proposed));
+        }
+
+        AddQuestion(writer);
+        return writer.Format();
     }
 
     private static bool IsRemovedCap(MarketChange change) =>
@@ -144,44 +126,37 @@ public sealed class ExchangeStarter(
         return Label(setting.Market, tier + term);
     }
 
-    private IEnumerable<string> FormatDescription()
+    private string Describe()
     {
         var subject = proposal is null ? "The exchange is" : "The current and the proposed terms are";
-        yield return "# Reports quote the description as it is. Update it if you change the funds or the stress.";
-        yield return "description: >-";
-        yield return $"  {subject} tested against a flash crash and a short squeeze, with an insurance fund of";
-        yield return $"  {Dollars(Fund)} and a backstop vault of {Dollars(Backstop)}. Traders add no margin.";
-        if (proposal?.Markets.Any(market => proposal.Proposed.Markets[market].OpenInterestCap < Quantity.None) == true)
-        {
-            yield return "  The changed markets grow to their caps. New room in a thin one has the highest leverage.";
-        }
-
-        yield return "  The mark price is not manipulated, and these liquidations have no backtest.";
+        var growth = proposal?.Markets.Any(m => proposal.Proposed.Markets[m].OpenInterestCap < Quantity.None) == true
+            ? "The changed markets grow to their caps. New room in a thin one has the highest leverage. "
+            : "";
+        return $"{subject} tested against a flash crash and a short squeeze, with an insurance fund of {Dollars(Fund)} "
+            + $"and a backstop vault of {Dollars(Backstop)}. Traders add no margin. {growth}"
+            + "The mark price is not manipulated, and these liquidations have no backtest.";
     }
 
-    private IEnumerable<string> FormatMissing()
-    {
-        var items = LackingDepth.Select(factor => $"the depth of {factor}")
-            .Concat(LackingCap.Select(market => $"the open interest cap of {market}"))
-            .Select(item => $"  - {Quote(item)}").ToList();
-        return items.Count == 0 ? [] : items.Prepend("missing:  # State each of these, then delete its line.");
-    }
+    private IEnumerable<MissingFact> ListMissing() =>
+    [
+        .. LackingDepth.Select(factor => new MissingFact($"the depth of {factor}", "State it in its order book.")),
+        .. LackingCap.Select(market => new MissingFact($"the open interest cap of {market}", "Propose one.")),
+    ];
 
     private IEnumerable<string> FormatFactor(ExchangeFactor factor)
     {
         var name = factor.Prefix;
-        var (volatility, assetClass) = factor.IsMajor ? ("80 %/yr", "major") : ("150 %/yr", "long-tail");
+        var (volatility, assetClass) = factor.IsMajor
+            ? (FactorInstances.MajorVolatility, "major")
+            : (ExchangeInstances.LongTailVolatility, "long-tail");
         var (longs, shorts) = factor.Interest;
         yield return $"# {factor.Name}: longs of {Dollars(longs)} and shorts of {Dollars(shorts)} follow this price.";
         yield return $"{name}-market: {{kind: merton-jump-market, spot: {ExactDollars(factor.Price)}, "
             + $"volatility: {volatility}, assetClass: {assetClass}}}  # ASSUMED";
-        yield return $"{name}-feed: {{kind: push-feed, market: {name}-market, heartbeat: 3s, latency: 1s}}  # ASSUMED";
-
-        var venue = $"{name}-book: {{kind: aggregator-venue, market: {name}-market,";
-        var assumed = Dollars(Math.Max(DepthShare * factor.Interest.LargerSide, MinDepth));
-        yield return depths.TryGetValue(factor.Name, out var depth)
-            ? $"{venue} {depth.Format(factor.Price)}}}"
-            : $"{venue} depthAt2Percent: {assumed}}}  # ASSUMED: {Percent(DepthShare)} of the open interest";
+        yield return $"{name}-feed: {ExchangeInstances.FormatFeed($"{name}-market")}";
+        var depth = depths.GetValueOrDefault(factor.Name);
+        var venue = ExchangeInstances.FormatBook($"market: {name}-market", factor.Interest, depth, factor.Price);
+        yield return $"{name}-book: {venue}";
         yield return "";
     }
 
@@ -193,7 +168,8 @@ public sealed class ExchangeStarter(
         yield return "  kind: perpetual-margin";
         yield return $"  oracles: {Connect("feed")}";
         yield return $"  routers: {Connect("book")}";
-        yield return $"  initialInsuranceFund: {Dollars(Fund)}  # ASSUMED: {Percent(FundShare)} of open interest";
+        yield return $"  initialInsuranceFund: {Dollars(Fund)}  "
+            + $"# ASSUMED: {Percent(ExchangeLimits.FundShare)} of open interest";
         yield return $"  initialBackstop: {Dollars(Backstop)}  # ASSUMED: {Percent(BackstopShare)} of open interest";
         bool AllowsLeverage(MarketChange change) =>
             change is { Loosens: true, Setting.Term: MarketTerm.InitialMargin or MarketTerm.Start };
@@ -214,20 +190,18 @@ public sealed class ExchangeStarter(
     private IEnumerable<string> FormatCorrelations()
     {
         var markets = string.Join(", ", _factors.Select(factor => $"{factor.Prefix}-market"));
-        return _factors.Count > 1
-            ? ["  correlations:  # ASSUMED", $"    - {{between: [{markets}], correlation: {Correlation}}}"]
-            : [];
+        return _factors.Count > 1 ? [$"- {{between: [{markets}], correlation: {Correlation}}}"] : [];
     }
 
     private IEnumerable<string> FormatStress()
     {
-        yield return "  stress:  # ASSUMED. It starts at once, before ordinary moves close the riskiest positions.";
+        yield return "# The stress starts at once, before ordinary moves close the riskiest positions.";
         foreach (var factor in _factors)
         {
             var name = factor.Prefix;
-            yield return $"    - {{at: 1m, name: {name}-move, shock: price-jump, market: {name}-market, "
+            yield return $"- {{at: 1m, name: {name}-move, shock: price-jump, market: {name}-market, "
                 + $"size: {Percent(-factor.Move)}, fall: 40m}}";
-            yield return $"    - {{at: 1m, name: {name}-flight, shock: liquidity-flight, venue: {name}-book, "
+            yield return $"- {{at: 1m, name: {name}-flight, shock: liquidity-flight, venue: {name}-book, "
                 + "halfLife: 8m}  # half of the depth leaves";
         }
     }
@@ -242,18 +216,16 @@ public sealed class ExchangeStarter(
             var sizes = _factors.Zip(shares, (factor, share) => (Factor: factor, Size: share * factor.Move));
             var moves = sizes.OrderBy(move => move.Size == 0).ThenBy(move => !move.Factor.IsChanged)
                 .Select(move => $"{move.Factor.Prefix}-move.size: {Percent(move.Size)}");
-            return $"    - {FlowMap(moves.Concat(halfDepth))}";
+            return $"- {FlowMap(moves.Concat(halfDepth))}";
         }
 
-        yield return "uncertainties:  # ASSUMED: stress cases, in which the limits must hold too";
-        yield return "  cases:";
-        yield return "    # The crash, and then a squeeze in all markets. Every case has a thinner order book.";
-        yield return $"    - {FlowMap(halfDepth)}";
+        yield return "# The crash, and then a squeeze in all markets. Every case has a thinner order book.";
+        yield return $"- {FlowMap(halfDepth)}";
         yield return FormatCase(_factors.Select(_ => 1.0));
         var apart = new ExchangeMoves(proposal?.Proposed ?? book, _factors).Choose();
         if (apart.Count > 0)
         {
-            yield return "    # Markets move apart, so that positions in one do not hedge those in another.";
+            yield return "# Markets move apart, so that positions in one do not hedge those in another.";
         }
 
         foreach (var shares in apart)
@@ -261,19 +233,19 @@ public sealed class ExchangeStarter(
             yield return FormatCase(shares);
         }
 
-        yield return "    # Gaps of half that size in both directions, which leave no time to liquidate.";
+        yield return "# Gaps of half that size in both directions, which leave no time to liquidate.";
         foreach (var sign in (int[])[-1, 1])
         {
             var gaps = _factors.OrderBy(factor => !factor.IsChanged).Select(factor =>
                 $"{factor.Prefix}-move.size: {Percent(sign * factor.Move / 2)}, {factor.Prefix}-move.fall: 0s");
-            yield return $"    - {FlowMap(gaps.Concat(halfDepth))}";
+            yield return $"- {FlowMap(gaps.Concat(halfDepth))}";
         }
 
         if (LongTailFactors.Any())
         {
             var settings = FlashCrash.ListSettings([.. LongTailFactors.Select(factor => $"{factor.Prefix}-move")]);
             yield return FlashCrash.Comment;
-            yield return $"    - {FlowMap(settings.Concat(halfDepth))}";
+            yield return $"- {FlowMap(settings.Concat(halfDepth))}";
         }
     }
 
@@ -281,55 +253,35 @@ public sealed class ExchangeStarter(
 
     private IEnumerable<string> FormatLabels()
     {
-        var changes = (proposal?.Changes ?? []).Select(change => $"  {GetKey(change)}: {GetLabel(change.Setting)}");
+        var changes = (proposal?.Changes ?? []).Select(change => $"{GetKey(change)}: {GetLabel(change.Setting)}");
         var crashes = LongTailFactors.Select(factor => FlashCrash.FormatLabel($"{factor.Prefix}-move", factor.Name));
-        List<string> lines = [.. changes, .. crashes];
-        return lines.Count == 0 ? [] : lines.Prepend("labels:");
+        return changes.Concat(crashes);
     }
 
-    private static IEnumerable<string> FormatProposal(IReadOnlyList<MarketChange> changes)
-    {
-        string FormatValues(Func<MarketChange, double> getValue) =>
-            FlowMap(changes.Select(change => $"{GetKey(change)}: {FormatValue(change.Setting, getValue(change))}"));
+    private IEnumerable<string> FormatValues(Func<MarketChange, double> getValue) =>
+        proposal!.Changes.Select(change => $"{GetKey(change)}: {FormatValue(change.Setting, getValue(change))}");
 
-        yield return $"current: {FormatValues(change => change.Current)}";
-        yield return "presets:";
-        yield return $"  proposal: {FormatValues(change => change.Proposed)}";
-    }
-
-    private IEnumerable<string> FormatLimits()
+    private void AddQuestion(CampaignWriter writer)
     {
-        yield return "measures:";
-        yield return "  lossPassedOn: perps.adlLoss + perps.socialisedLoss + perps.unpaidLoss";
-        yield return "objectives:";
-        yield return "  loss: minimise perps.badDebt.es95";
         var changesMargin = proposal?.Changes.Any(change => change.Setting.Term != MarketTerm.OpenInterestCap) == true;
-        if (changesMargin)
-        {
-            yield return "  margin: {report: perps.requiredMargin.mean}";
-        }
+        writer.Objectives.Add("loss: minimise perps.badDebt.es95");
+        writer.Objectives.AddRange(changesMargin ? ["margin: {report: perps.requiredMargin.mean}"] : []);
+        writer.Objectives.Add("liquidations: {report: perps.liquidated.mean}");
+        writer.Objectives.Add("fund: {report: perps.insuranceDraw.p95}");
+        writer.Objectives.Add("deleveraging: {report: perps.adlNotional.p95}");
 
-        yield return "  liquidations: {report: perps.liquidated.mean}";
-        yield return "  fund: {report: perps.insuranceDraw.p95}";
-        yield return "  deleveraging: {report: perps.adlNotional.p95}";
-        yield return "limits:";
-        yield return $"  - perps.badDebt.p95 < {Dollars(Fund)}  # ASSUMED: the initial insurance fund";
-        yield return $"  - perps.backstopLoss.p95 < {Dollars(BackstopLossShare * Backstop)}  "
-            + $"# ASSUMED: {Percent(BackstopLossShare)} of the vault";
-        yield return $"  - lossPassedOn.p95 < {Dollars(TradersLossShare * _largerSide)}  "
-            + $"# ASSUMED: {Percent(TradersLossShare)} of the open interest";
+        var limits = new ExchangeLimits("perps", _largerSide);
+        writer.Limits.AddRange([limits.LimitBadDebt(Fund), limits.LimitBackstopLoss(Backstop)]);
+        limits.AddLossPassedOn(writer, "lossPassedOn", ExchangeLimits.LossesPassedOn);
         if (changesMargin)
         {
             // Filled caps can double the positions that are liquidatable today.
             var allowed = 2 * MarginRisk.Compute(book).Value + LiquidatedShare * _largerSide;
-            yield return $"  - perps.liquidatableAtStart.mean < {Dollars(allowed)}  "
-                + $"# ASSUMED: the change may liquidate {Percent(LiquidatedShare)} of the open interest at once";
+            var origin = $"ASSUMED: the change may liquidate {Percent(LiquidatedShare)} of the open interest at once";
+            writer.Limits.Add(new StarterLimit("perps.liquidatableAtStart.mean", $"< {Dollars(allowed)}", origin));
         }
 
-        foreach (var factor in _factors.Where(factor => factor.IsLoosened))
-        {
-            yield return new StarterLimit(
-                $"perps.lossRate.{factor.Name}.p95", "< 5 %", "ASSUMED: a share of its open interest").Line;
-        }
+        writer.Limits.AddRange(_factors.Where(factor => factor.IsLoosened).Select(factor =>
+            new StarterLimit($"perps.lossRate.{factor.Name}.p95", "< 5 %", "ASSUMED: a share of its open interest")));
     }
 }

@@ -7,10 +7,10 @@ using ScenarioGrid.Starters.Lending;
 
 namespace ScenarioGrid.Starters.Systems;
 
-/// <summary>The assignment of the assets of several lenders to markets. Each symbol has one market.</summary>
+/// <summary>The assignment of the assets of several protocols to markets. Each symbol has one market.</summary>
 /// <remarks>
-/// An asset has a market of its own if a bridge backs it, if a venue trades it, or if lenders disagree on the factor
-/// that it follows. A claim on a bridged token has the market of that token.
+/// An asset has a market of its own if a bridge backs it, if a venue or an exchange trades it, or if lenders disagree
+/// on the factor that it follows. A claim on a bridged token has the market of that token.
 /// Any other asset has the market of its factor.
 /// </remarks>
 internal sealed class SystemAssets
@@ -30,9 +30,10 @@ internal sealed class SystemAssets
     {
         _listings = members.SelectMany(member => member.Book?.Assets ?? []).ToLookup(asset => Key(asset.Name));
         _backed = [.. members.Where(member => member.IsBridge).Select(member => Key(member.Asset!))];
-        _traded = [.. members.Where(member => member.IsVenue).Select(member => Key(member.Asset!))];
+        var contracts = members.Where(member => member.IsExchange).SelectMany(SystemExchange.ListSymbols);
+        _traded = [.. members.Where(m => m.IsVenue).Select(member => member.Asset!).Concat(contracts).Select(Key)];
         _follows = follows;
-        _names = [.. members.SelectMany(member => new[] { member.Name, member.Chain })];
+        _names = [.. members.SelectMany(member => new[] { member.Name, member.Site })];
 
         var listed = _listings.SelectMany(same => same).Select(asset => (asset.Name, (string?)asset.Factor));
         var traded = members.SelectMany(member => new[] { member.Asset, member.QuoteAsset }).OfType<string>();
@@ -40,6 +41,10 @@ internal sealed class SystemAssets
             .Concat(follows.Select(pair => (pair.Key, (string?)pair.Value)));
         _claims = Array.ConvertAll(_backed, backed => new AssetClaims(backed, tokens));
     }
+
+    /// <summary>Returns positions in a market that no lender needs, as an asset.</summary>
+    public static AssetExposure Describe(string market, double price, double value) =>
+        new(new BookAsset(market, price, Threshold: 0, Bonus: 0, market), value, Borrowed: 0, MeanThreshold: 0);
 
     /// <summary>Returns true if the user has stated whether a token is a claim on a bridged one.</summary>
     public bool IsStated(string symbol) => _follows.Keys.Any(stated => Key(stated) == Key(symbol));
@@ -81,6 +86,11 @@ internal sealed class SystemAssets
             return backed;
         }
 
+        if (!_listings.Contains(Key(symbol)))
+        {
+            return GetFactorMarket(symbol);
+        }
+
         var followed = _listings[Key(symbol)].Select(asset => GetFactorMarket(asset.Factor)).Distinct().ToList();
         return followed is [var only] && !_traded.Contains(Key(symbol)) && !IsStated(symbol) ? only : Key(symbol);
     }
@@ -97,14 +107,15 @@ internal sealed class SystemAssets
 
     /// <summary>Returns the markets with their pegs, largest first.</summary>
     /// <param name="lenders">The lenders.</param>
+    /// <param name="others">The positions in markets that no lender needs.</param>
     /// <param name="oracles">The oracles that the user states, by market.</param>
     /// <param name="fitted">The instances of the file of markets.</param>
     /// <param name="problems">The collector of errors in that file.</param>
     public StarterFactor[] FindFactors(
-        IReadOnlyList<SystemLender> lenders, IReadOnlyDictionary<string, AssetOracle> oracles,
+        IReadOnlyList<SystemLender> lenders, AssetExposure[] others, IReadOnlyDictionary<string, AssetOracle> oracles,
         IEnumerable<SpecEntry> fitted, DiagnosticBag problems)
     {
-        var book = MergeListings(lenders);
+        var book = MergeListings(lenders, others.Select(total => total.Asset));
         var stated = lenders.SelectMany(lender => lender.Priced).Select(total => total.Asset)
             .Where(asset => asset.Oracle is not null).ToLookup(asset => asset.Factor, asset => asset.Oracle);
 
@@ -122,7 +133,7 @@ internal sealed class SystemAssets
             same.Sum(total => total.Supplied), same.Sum(total => total.Borrowed), same.First().MeanThreshold);
 
         var totals = lenders.SelectMany(lender => lender.Priced).GroupBy(total => Key(total.Asset.Name))
-            .Select(Add).ToList();
+            .Select(Add).Concat(others).ToList();
         var factors = StarterFactor.Find(book, totals, PegEvidence.Assess(book, totals), fitted, problems);
         factors = Array.ConvertAll(factors, factor => factor.Avoid(_names));
         return [.. factors.SelectMany(factor => _backed.Contains(factor.Name) ? factor.AsBridged() : [factor])];
@@ -134,11 +145,11 @@ internal sealed class SystemAssets
         _backed.Where((_, index) => _claims[index].Contains(symbol)).FirstOrDefault();
 
     /// <summary>Returns a book with each symbol once and with all modes, which is the evidence for pegs.</summary>
-    private PositionBook MergeListings(IReadOnlyList<SystemLender> lenders)
+    private PositionBook MergeListings(IReadOnlyList<SystemLender> lenders, IEnumerable<BookAsset> others)
     {
         var assets = _listings.Select(same => same.MinBy(asset => asset.Factor == Dollar)!)
             .Select(asset => asset with { Name = Key(asset.Name), Factor = GetFactorMarket(asset.Factor) });
-        var merged = new PositionBook([.. assets], []);
+        var merged = new PositionBook([.. assets.UnionBy(others, asset => asset.Name)], []);
         int[] Move(PositionBook book, IEnumerable<int> indices) =>
             [.. indices.Select(index => merged.IndexOfAsset(Key(book.Assets[index].Name)))];
 

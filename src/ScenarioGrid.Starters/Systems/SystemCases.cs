@@ -1,141 +1,249 @@
 using ScenarioGrid.Starters.Lending;
-using Moves = System.Collections.Generic.Dictionary<string, int>;
+using ScenarioGrid.Starters.Perpetuals;
+using static ScenarioGrid.Engine.Yaml.YamlText;
+using static ScenarioGrid.Starters.StarterYaml;
 
 namespace ScenarioGrid.Starters.Systems;
 
-/// <summary>The price shocks and the stress cases of a <see cref="SystemCampaign"/>.</summary>
+/// <summary>The stress schedule and the named cases of a <see cref="SystemCampaign"/>.</summary>
 /// <remarks>
-/// The cases include the moves of each lender's own <see cref="StarterCampaign"/>. Those have no theft, because a theft
-/// shrinks debt in the stolen token. Moves are in percent, by factor.
+/// They include the moves of each protocol's own starter, so that joining a system makes no test easier. A move also
+/// occurs without the theft, because a theft shrinks debt in the stolen token.
 /// </remarks>
-internal sealed class SystemCases
+/// <param name="writer">The campaign.</param>
+/// <param name="wiring">The markets and the venues.</param>
+/// <param name="thefts">The thefts, whose entries are already in the schedule.</param>
+internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, SystemTheft[] thefts)
 {
-    private readonly Dictionary<SystemLender, StarterShock[]> _own;
-    private readonly IReadOnlyList<SystemLender> _lenders;
-    private readonly StarterFactor[] _factors;
-    private readonly SystemTheft[] _thefts;
+    /// <summary>The most named cases that a campaign can have.</summary>
+    private const int MaxCases = 64;
 
-    public SystemCases(IReadOnlyList<SystemLender> lenders, StarterFactor[] factors, SystemTheft[] thefts)
-    {
-        _lenders = lenders;
-        _factors = factors;
-        _thefts = thefts;
-        _own = lenders.ToDictionary(lender => lender, ChooseOwnShocks);
-        Shocks = Array.ConvertAll(factors, ChooseShock);
-    }
+    private const int LineLength = 100;
 
-    /// <summary>The shocks of the base case.</summary>
-    public StarterShock[] Shocks { get; }
+    private readonly OrderedDictionary<string, string[]> _cases = [];
 
-    private IEnumerable<string> NoTheft => _thefts.Select(theft => $"{theft.Breach}.severity: 0");
-
-    /// <summary>Returns the sections of the uncertainties, the assumptions and the labels.</summary>
-    public IEnumerable<string> Format()
-    {
-        var (flashCrashes, labels) = StarterShock.ListFlashCrashes(Shocks, shock => shock.IsOppositeHarmful);
-        var flashCases = FormatCases(flashCrashes.SelectMany(WithAndWithoutTheft));
-        var pegs = Shocks.Where(shock => shock.AssumedDiscount is not null)
-            .Select(shock => $"  {shock.Name}.size: [{shock.AssumedDiscount} %]");
-        return
-        [
-            StarterCampaign.UncertaintiesHeading, "  cases:", .. FormatCases(ListCases()),
-            .. flashCrashes.Count > 0 ? flashCases.Prepend(FlashCrash.Comment) : [],
-            .. pegs.Any() ? pegs.Prepend("assumptions:  # other plausible moves") : [],
-            .. labels.Count > 0 ? labels.Prepend("labels:") : [],
-        ];
-    }
-
-    private static IEnumerable<string> FormatCases(IEnumerable<IEnumerable<string>> cases) =>
-        cases.Select(settings => StarterYaml.FlowMap(settings)).Except(["{}"]).Select(map => $"    - {map}");
-
-    private static Moves GetMoves(StarterShock[] shocks) => shocks.ToDictionary(s => s.Factor.Name, s => s.Size);
-
-    /// <summary>Returns the moves and their reversals. A rally cancels other crashes, as markets are correlated.
+    /// <summary>The lines of the schedule by the name of their entry. Only those that a case lists are written.
     /// </summary>
-    private static IEnumerable<Moves> Vary(StarterShock[] shocks, Func<StarterShock, bool> isReversed)
+    private readonly OrderedDictionary<string, string> _entries = [];
+
+    private readonly List<StarterShock> _assumed = [];
+
+    /// <summary>The name of the case on which the objectives report.</summary>
+    public string Main { get; private set; } = "";
+
+    private CoupledSystem System => wiring.System;
+
+    private string[] Theft => [.. thefts.SelectMany(theft => new[] { theft.Breach, theft.Sale })];
+
+    /// <summary>Adds all cases. Those of the user's crises come last, and are never left out.</summary>
+    public void Add(SystemCrisis[] crises)
     {
-        yield return GetMoves(shocks);
-        foreach (var reversed in shocks.Where(isReversed))
+        if (System.Lenders.Count > 0)
         {
-            var moves = shocks.ToDictionary(s => s.Factor.Name, s => reversed.IsCrash && s.IsCrash ? 0 : s.Size);
-            moves[reversed.Factor.Name] = reversed.OppositeSize;
-            yield return moves;
+            AddLenderCases();
         }
+
+        if (System.Exchanges.Count > 0)
+        {
+            AddExchangeCases();
+        }
+
+        var kept = _cases.Take(MaxCases - crises.Length).ToList();
+        if (kept.Count < _cases.Count)
+        {
+            writer.Missing.Add(new MissingFact(
+                $"the cases {string.Join(", ", _cases.Keys.Skip(kept.Count))}",
+                $"A campaign has at most {MaxCases} cases, so test smaller systems too."));
+        }
+
+        var listed = kept.SelectMany(named => named.Value).ToHashSet();
+        writer.Stress.AddRange(_entries.Where(entry => listed.Contains(entry.Key)).Select(entry => entry.Value));
+        writer.NamedCases.AddRange(kept.Select(named => FormatCase(named.Key, named.Value)));
+        writer.Assumptions.AddRange(_assumed.Where(shock => listed.Contains(shock.Name))
+            .Select(shock => $"{shock.Name}.size: [{shock.AssumedDiscount} %]").Distinct());
+        Array.ForEach(crises, crisis => crisis.AddTo(writer));
     }
 
-    /// <summary>Combines moves that agree on their common factors, because each case simulates every lender.</summary>
-    private static List<Moves> Merge(IEnumerable<Moves> wanted)
+    /// <summary>Returns the entry of <c>scenario.cases</c> that lists some entries of the schedule.</summary>
+    public static string FormatCase(string name, IEnumerable<string> entries) =>
+        $"{name}: [{Wrap(entries, LineLength)}]";
+
+    /// <summary>Returns the items of a list in flow style, with further lines indented.</summary>
+    public static string Wrap(IEnumerable<string> items, int lineLength = LineLength)
     {
-        var cases = new List<Moves>();
-        foreach (var moves in wanted)
+        List<string> lines = [];
+        foreach (var item in items)
         {
-            var index = cases.FindIndex(other => moves.All(m => other.GetValueOrDefault(m.Key, m.Value) == m.Value));
-            if (index < 0)
+            if (lines.Count > 0 && lines[^1].Length + item.Length < lineLength)
             {
-                cases.Add(moves);
+                lines[^1] += $", {item}";
             }
             else
             {
-                cases[index] = cases[index].Union(moves).ToDictionary();
+                lines.Add(item);
             }
         }
 
-        return cases;
+        return string.Join(",\n  ", lines);
     }
 
-    private StarterShock[] ChooseOwnShocks(SystemLender lender)
+    private void AddLenderCases()
     {
-        var factors = lender.Restrict(_factors);
-        return Array.ConvertAll(factors, factor => StarterShock.Choose(lender.Book, factor, factors));
-    }
+        var moves = new LenderMoves(System.Lenders, wiring.Factors);
+        var venues = wiring.Factors.SelectMany(factor => wiring.GetVenues(factor));
+        var attacks = System.Lenders.SelectMany(lender => lender.ListAttacks(wiring)).ToList();
+        string[] common =
+        [
+            .. AddFlight("flight", "6h", "2h", venues), .. attacks.Select(attack => Define(attack.Name, attack.Entry)),
+        ];
+        string[] List(IEnumerable<StarterShock> shocks) => [.. shocks.Select(Define), .. common];
+        string Name(StarterShock[] shocks) => shocks.Except(moves.Crash).FirstOrDefault()?.Name ?? "partial-crash";
 
-    /// <summary>Returns the move that harms the largest holder. The opposite move may harm another lender.</summary>
-    private StarterShock ChooseShock(StarterFactor factor)
-    {
-        var moving = Array.FindAll(_factors, other => other == factor || other.Underlying?.Name == factor.Name);
-        var shocks = _lenders.OrderByDescending(lender => moving.Sum(other => lender.GetValue(other.Name)))
-            .SelectMany(lender => _own[lender]).Where(shock => shock.Factor.Name == factor.Name).ToList();
-        var isOppositeHarmful = shocks.Exists(shock => shock.IsOppositeHarmful || shock.Size != shocks[0].Size);
-        return shocks[0] with { Factor = factor, IsOppositeHarmful = isOppositeHarmful };
-    }
-
-    private static IEnumerable<Moves> ListMoves(StarterShock[] shocks) => Vary(shocks, s => s.IsOppositeHarmful);
-
-    private IEnumerable<Moves> ListDrawnMoves(SystemLender lender) =>
-        Vary(_own[lender], shock => shock.CanHarmDrawnInReverse(lender.Book, _factors, lender.LossLimit));
-
-    private IEnumerable<string> FormatChanges(Moves moves) =>
-        from shock in Shocks
-        let size = moves.GetValueOrDefault(shock.Factor.Name, shock.Size)
-        where size != shock.Size
-        orderby size == 0
-        select $"{shock.Name}.size: {size} %";
-
-    private IEnumerable<IEnumerable<string>> WithAndWithoutTheft(IEnumerable<string> settings) =>
-        [settings, settings.Concat(NoTheft)];
-
-    private List<IEnumerable<string>> ListCases()
-    {
-        var cases = new List<IEnumerable<string>>();
-        if (_thefts.Length > 0)
+        // A crash shrinks the attacker's debt, so the theft also occurs alone.
+        AddCase("theft", Theft);
+        AddWithAndWithoutTheft("crash", List(moves.Crash));
+        Main = _cases.GetAt(_cases.Count - 1).Key;
+        foreach (var shocks in moves.ListReversals())
         {
-            // A crash shrinks the attacker's debt. Without the sale, the theft removes locked assets, which leaves
-            // less backing than the same value of unbacked tokens does.
-            var calm = Shocks.Select(shock => $"{shock.Name}.size: 0 %");
-            var withdrawal = _thefts.Select(theft => $"{theft.Sale}.severity: 0");
-            cases.AddRange([calm, withdrawal, withdrawal.Concat(calm)]);
+            AddWithAndWithoutTheft(Name(shocks), List(shocks));
         }
 
-        IEnumerable<IEnumerable<string>> Combine(IEnumerable<Moves> shared, IEnumerable<Moves> own)
+        // Borrowed tokens have a separate case, because their fall would offset that of collateral.
+        var thin = moves.Crash.Where(shock => shock.Factor.IsLongTail && (shock.IsCrash || shock.IsOppositeHarmful));
+        foreach (var falling in thin.Where(IsLent).GroupBy(shock => shock.IsCrash))
         {
-            var alone = Merge((_thefts.Length > 0 ? shared.Take(1) : shared).Concat(own));
-            return shared.Select(FormatChanges).Concat(alone.Select(moves => FormatChanges(moves).Concat(NoTheft)));
+            var flashes = falling.Select(shock => DefineFlashCrash(shock.Factor, "6h"));
+            AddWithAndWithoutTheft("long-tail-crash", [.. flashes, .. List(moves.Crash.Except(falling))]);
         }
 
-        cases.AddRange(Combine(ListMoves(Shocks), _lenders.SelectMany(lender => ListMoves(_own[lender]))));
-        cases.AddRange(StarterShock.ListDiscountCases(Shocks).SelectMany(WithAndWithoutTheft));
-        var draws = _lenders.Select(l => $"{l.Member.Name}.largestBorrowerDraw: 100 %").Append("judgedBy: median");
-        cases.AddRange(Combine([GetMoves(Shocks)], _lenders.SelectMany(ListDrawnMoves)).Select(c => c.Concat(draws)));
-        return cases;
+        foreach (var shocks in moves.ListOwn())
+        {
+            AddCase(Name(shocks), List(shocks));
+        }
+
+        AddStressCases();
+    }
+
+    private bool IsLent(StarterShock shock) => System.Lenders.Any(
+        lender => lender.Restrict(wiring.Factors).Any(factor => factor.Name == shock.Factor.Name));
+
+    /// <summary>Adds the changes of behaviour under which every named case must hold too.</summary>
+    private void AddStressCases()
+    {
+        if (thefts.Length > 0)
+        {
+            writer.StressCases.Add("# The thief withdraws locked assets, which leaves less backing than a sale does.");
+            writer.StressCases.Add($"- {FlowMap(thefts.Select(theft => $"{theft.Sale}.severity: 0"))}");
+        }
+
+        var draws = System.Lenders.Select(lender => $"{lender.Member.Name}.largestBorrowerDraw: 100 %");
+        writer.StressCases.Add("# The largest borrowers of each price factor draw all that they may.");
+        writer.StressCases.Add($"- {{{Wrap(draws.Append("judgedBy: median"))}}}");
+    }
+
+    /// <remarks>They start at once, before ordinary moves close the riskiest positions.</remarks>
+    private void AddExchangeCases()
+    {
+        StarterFactor GetRoot(string market) => wiring.GetFactor(market) is var factor && factor.Underlying is { } root
+            ? wiring.GetFactor(root.Name)
+            : factor;
+        StarterFactor[] ListRoots(IEnumerable<SystemExchange> exchanges) =>
+            [.. exchanges.SelectMany(e => e.Slots).Select(slot => GetRoot(slot.Market)).DistinctBy(f => f.Name)];
+
+        var roots = ListRoots(System.Exchanges);
+        var withOptions = ListRoots(System.Exchanges.Where(exchange => exchange.HasOptions));
+        var books = System.Exchanges.SelectMany(e => e.Slots, (e, slot) => ListBooks(e, slot.Market));
+        var mainBooks = System.Exchanges.SelectMany(exchange => ListBooks(exchange, exchange.Slots[0].Market));
+        string[] flights =
+        [
+            .. AddFlight("thin-books", "0s", "0s", mainBooks),
+            .. AddFlight("fast-flight", "1m", "8m", books.SelectMany(names => names)),
+        ];
+        void AddMoves(string name, IEnumerable<string> moves) => AddCase(name, [.. moves, .. flights]);
+        string Move(StarterFactor factor, double share) => share <= -1 && factor.IsLongTail
+            ? DefineFlashCrash(factor, "1m")
+            : DefineMove(factor, share < 0 ? "fall" : "squeeze", share, "40m");
+        string Gap(StarterFactor factor, int sign) =>
+            DefineMove(factor, sign < 0 ? "gap-down" : "gap-up", withOptions.Contains(factor) ? sign : sign / 2.0, "0s");
+
+        AddMoves("flash-crash", roots.Select(factor => Move(factor, -1)));
+        Main = Main.Length > 0 ? Main : "flash-crash";
+        AddMoves("squeeze", roots.Select(factor => Move(factor, 1)));
+        AddMoves("gap-down", roots.Select(factor => Gap(factor, -1)));
+        AddMoves("gap-up", roots.Select(factor => Gap(factor, 1)));
+        foreach (var shares in System.Exchanges.SelectMany(exchange => exchange.ListMovesApart()))
+        {
+            var moves = shares.Where(move => move.Share != 0).DistinctBy(move => GetRoot(move.Market).Name).ToList();
+            var name = moves is [var only] ? $"{GetRoot(only.Market).Prefix}-alone" : "markets-apart";
+            AddMoves(moves.Count == 0 ? "thin-books" : name, moves.Select(m => Move(GetRoot(m.Market), m.Share)));
+        }
+    }
+
+    private List<string> ListBooks(SystemExchange exchange, string market) =>
+        exchange.Trades ? wiring.GetVenues(wiring.GetFactor(market), exchange.Member.Site) : [];
+
+    private void AddWithAndWithoutTheft(string name, string[] entries)
+    {
+        AddCase(name, entries);
+        AddCase($"theft-in-{name}", [.. Theft, .. entries]);
+    }
+
+    /// <summary>Adds a case under a free name, unless it is empty or another has the same entries.</summary>
+    private void AddCase(string name, string[] entries)
+    {
+        if (entries.Length > 0 && !_cases.Values.Any(entries.ToHashSet().SetEquals))
+        {
+            _cases.Add(Number(name).First(numbered => !_cases.ContainsKey(numbered)), entries);
+        }
+    }
+
+    private static IEnumerable<string> Number(string name) =>
+        Enumerable.InfiniteSequence(2, 1).Select(n => FormattableString.Invariant($"{name}-{n}")).Prepend(name);
+
+    /// <summary>Returns the name of an entry in which half of the depth leaves some venues, if there are any.</summary>
+    private string[] AddFlight(string name, string onset, string halfLife, IEnumerable<string> venues)
+    {
+        var flights = venues.Distinct().Select(v => $"shock: liquidity-flight, venue: {v}, halfLife: {halfLife}").ToList();
+        if (flights.Count == 0)
+        {
+            return [];
+        }
+
+        var others = string.Join(',', flights.Skip(1).Select(flight => $"\n   {{{flight}}}"));
+        var nested = flights.Count > 1 ? $", with: [{others}]" : "";
+        return [Define(name, $"# Half of the depth leaves.\n- {{at: {onset}, name: {name}, {flights[0]}{nested}}}")];
+    }
+
+    /// <remarks>A discount that the oracle ignores is as deep as is plausible.</remarks>
+    private string Define(StarterShock shock)
+    {
+        _assumed.AddRange(shock.AssumedDiscount is null ? [] : [shock]);
+        var isDeepened = shock is { HasDiscountCase: true, Size: < 0 };
+        return Define(shock.Name, shock.Format(isDeepened ? StarterShock.DeeperDiscount : null));
+    }
+
+    private string DefineFlashCrash(StarterFactor factor, string onset) =>
+        DefineJump(factor, "flash-crash", onset, $"size: {FlashCrash.Size}, fall: {FlashCrash.Duration}");
+
+    private string DefineMove(StarterFactor factor, string label, double share, string duration)
+    {
+        var size = Percent(share * ExchangeFactor.GetMove(isMajor: !factor.IsLongTail));
+        return DefineJump(factor, label, "1m", $"size: {(share > 0 ? "+" : "")}{size}, fall: {duration}");
+    }
+
+    /// <summary>Returns the name of a price jump. Cases share an entry if its settings are the same.</summary>
+    private string DefineJump(StarterFactor factor, string label, string onset, string settings)
+    {
+        string Format(string name) =>
+            $"- {{at: {onset}, name: {name}, shock: price-jump, market: {Quote(factor.Market)}, {settings}}}";
+        var free = Number($"{factor.Prefix}-{label}")
+            .First(name => _entries.GetValueOrDefault(name, Format(name)) == Format(name));
+        return Define(free, Format(free));
+    }
+
+    private string Define(string name, string entry)
+    {
+        _entries[name] = entry;
+        return name;
     }
 }

@@ -1,15 +1,16 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Starters.Systems;
 
-/// <summary>A lender, a venue or a bridge of a <see cref="CoupledSystem"/>.</summary>
+/// <summary>An instance of a <see cref="CoupledSystem"/>.</summary>
 /// <param name="Name">Its name in the campaign.</param>
-/// <param name="Chain">The name of its chain.</param>
+/// <param name="Chain">The name of its chain, or null if it states none.</param>
 /// <param name="Instance">Its kind, parameters and data.</param>
-public sealed record SystemMember(string Name, string Chain, InstanceSpec Instance)
+public sealed record SystemMember(string Name, string? Chain, InstanceSpec Instance)
 {
     /// <summary>The key of a pool's own contract in <see cref="Addresses"/>. No imported symbol has a dot.</summary>
     public const string PoolKey = "pool.address";
@@ -17,7 +18,7 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     /// <summary>Its name in the registry, or null if <see cref="SystemCampaign.InstancesFile"/> defines it.</summary>
     public string? RegisteredName { get; init; }
 
-    /// <summary>The symbol that a venue trades or a bridge backs, or null.</summary>
+    /// <summary>The symbol that it trades, backs or holds, or null if it has none or its book lists several.</summary>
     public string? Asset { get; init; }
 
     /// <summary>The symbol that sellers receive at a venue, or null for dollars.</summary>
@@ -31,8 +32,24 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
 
     internal PositionBook? Book { get; } = FindBook(Instance);
 
-    /// <summary>True for a lender that can have an oracle and a router for each price factor.</summary>
-    internal bool HasFactors => Instance.Kind.AcceptsFactorPricing || Book?.Pricing is not null;
+    /// <summary>The accounts of an exchange that has a file of markets, or null.</summary>
+    internal MarginBook? Markets => Instance.Kind.Data.OfType<MarginBook>().FirstOrDefault(book => book.HasTiers);
+
+    /// <summary>The name of its chain, or its own name if it is on none.</summary>
+    internal string Site => Chain ?? Name;
+
+    /// <summary>True if it can have an oracle and a router for each price factor.</summary>
+    internal bool HasFactors =>
+        Markets is not null || (Book is not null && (Instance.Kind.AcceptsFactorPricing || Book.Pricing is not null));
+
+    internal bool IsExchange => Instance.Kind.Family == Family.Margin && HasSlot("oracle");
+
+    internal bool IsSurface => Instance.Kind.Name == "volatility-surface";
+
+    internal bool IsFund => Instance.Kind.Name == "insurance-fund";
+
+    /// <summary>True for a fund whose capital follows a price.</summary>
+    internal bool HoldsToken => IsFund && GetValue("tokenShare") > 0;
 
     /// <summary>True for Maker, which reads its prices with a delay.</summary>
     internal bool IsMaker => Instance.Kind.Name == "maker-lending";
@@ -54,6 +71,9 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
     public bool IsSamePool(SystemMember other) => Chain == other.Chain && Asset == other.Asset
         && Addresses.TryGetValue(PoolKey, out var pool) && pool == other.Addresses.GetValueOrDefault(PoolKey);
 
+    /// <summary>Returns true if it is at a site, or on no chain and therefore available at all.</summary>
+    internal bool Serves(string site) => Chain is null || Chain == site;
+
     internal bool HasSlot(string name) => Instance.Kind.Slots.Any(slot => slot.Name == name);
 
     /// <summary>Returns true if its kind has a parameter that its snapshot does not set.</summary>
@@ -66,10 +86,11 @@ public sealed record SystemMember(string Name, string Chain, InstanceSpec Instan
 
     /// <summary>Returns its line in a campaign, with entries of the form "key: value". Null entries are left out.
     /// </summary>
+    /// <remarks>An entry may start with a line break.</remarks>
     internal string Format(params IEnumerable<string?> entries)
     {
         var source = RegisteredName is null ? null : $"from: {YamlText.Quote(RegisteredName)}";
-        string?[] all = [source, $"chain: {Chain}", .. entries];
-        return $"{Name}: {StarterYaml.FlowMap(all.OfType<string>())}";
+        string?[] all = [source, Chain is null || IsFund ? null : $"chain: {Chain}", .. entries];
+        return $"{Name}: {StarterYaml.FlowMap(all.OfType<string>())}".Replace(" \n", "\n", StringComparison.Ordinal);
     }
 }

@@ -10,17 +10,36 @@ namespace ScenarioGrid.Starters.Systems;
 
 /// <summary>The theft of a bridge's token in a <see cref="SystemCampaign"/>.</summary>
 /// <remarks>The theft is assumed to happen, so the campaign tests its consequences and not its probability.</remarks>
-/// <param name="Bridge">The bridge.</param>
-/// <param name="Token">The factor of its token.</param>
-/// <param name="Lenders">The lenders that list the token.</param>
-internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, SystemLender[] Lenders)
+/// <param name="bridge">The bridge.</param>
+/// <param name="wiring">The markets and the venues.</param>
+internal sealed class SystemTheft(SystemMember bridge, SystemWiring wiring)
 {
+    /// <summary>The time of the breach and the sale.</summary>
+    public const string Onset = "1h";
+
     /// <summary>The mean outflow of this time gave about six false pauses a year on four recorded flows.</summary>
     private const double AlarmSeconds = 6.5 * 86_400;
 
     /// <summary>The ratio of the limit on the annual loss to today's figure, whose rates are uncertain (assumed).
     /// </summary>
     private const double RateMargin = 2;
+
+    public SystemMember Bridge => bridge;
+
+    /// <summary>The factor of its token.</summary>
+    public StarterFactor Token { get; } = wiring.GetFactor(wiring.System.GetMarket(bridge));
+
+    /// <summary>The settings that tie the token's market to the bridge.</summary>
+    /// <remarks>The supply is left out, because the dilution follows from the value that the bridge locks.</remarks>
+    public string[] Backing => [$"bridge: {Bridge.Name}", "bridgedShare: 100 %", "pegReversion: 20k /yr"];
+
+    /// <summary>The instance whose keys control the bridge, or null if it has none.</summary>
+    public string? KeyHolder => LostQuorum switch
+    {
+        null => null,
+        { AnnualRate: null } => Owner,
+        _ => Bridge.Name,
+    };
 
     /// <summary>The name of the stress entry that gives the attacker control.</summary>
     public string Breach => $"{Bridge.Name}-breach";
@@ -30,19 +49,24 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
 
     private string Router => $"router-{Token.Prefix}";
 
-    private string LenderNames => string.Join(", ", Lenders.Select(lender => lender.Member.Name));
+    private string LenderNames =>
+        string.Join(", ", wiring.System.Lenders.Where(l => l.Uses(Token.Name)).Select(lender => lender.Member.Name));
 
     private string Owner => $"{Bridge.Name}-owner";
 
     /// <summary>The route of a lost quorum, which takes at least as much as a bug. It is null without keys.</summary>
     private AttackRoute? LostQuorum { get; } =
-        new ExactAnalysis(Bridge.Instance).GetRoutes(Bridge.Instance.Name).FirstOrDefault(route => route.IsLostQuorum);
+        new ExactAnalysis(bridge.Instance).GetRoutes(bridge.Instance.Name).FirstOrDefault(route => route.IsLostQuorum);
 
-    /// <summary>Returns the settings that tie the token's market to the bridge.</summary>
-    /// <remarks>The supply is left out, because the dilution follows from the value that the bridge locks.</remarks>
-    public string[] FormatBacking() => [$"bridge: {Bridge.Name}", "bridgedShare: 100 %", "pegReversion: 20k /yr"];
+    /// <summary>Adds the bridge, the entries of its theft and its limits.</summary>
+    public void AddTo(CampaignWriter writer, ComponentCatalog catalog)
+    {
+        writer.Instances.AddRange(FormatInstances(wiring.GetVenues(Token)));
+        writer.Stress.AddRange(FormatStress());
+        ProposeLimits(writer, catalog);
+    }
 
-    public IEnumerable<string> FormatInstances(IEnumerable<string> venues)
+    private IEnumerable<string> FormatInstances(IEnumerable<string> venues)
     {
         var market = Token.PegTarget is { } locked ? $"market: {Quote(locked.Market)}" : null;
         yield return "";
@@ -65,35 +89,30 @@ internal sealed record SystemTheft(SystemMember Bridge, StarterFactor Token, Sys
             + $"sampleInterval: 6m, amount: {FormatAlarmAmount()}, freezes: [{LenderNames}]}}";
     }
 
-    public IEnumerable<string> FormatStress()
+    private IEnumerable<string> FormatStress()
     {
-        var cause = LostQuorum switch
-        {
-            null => $"shock: bug-exploit, target: {Bridge.Name}",
-            { AnnualRate: null } => $"shock: key-compromise, target: {Owner}",
-            _ => $"shock: key-compromise, target: {Bridge.Name}",
-        };
-        yield return "    # The breach is certain, so the limits test its consequences.";
-        yield return $"    - {{at: 1h, name: {Breach}, {cause}}}";
-        yield return $"    - {{at: 1h, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
+        var cause = KeyHolder is null ? $"bug-exploit, target: {Bridge.Name}" : $"key-compromise, target: {KeyHolder}";
+        yield return "# The breach is certain, so the limits test its consequences.";
+        yield return $"- {{at: {Onset}, name: {Breach}, shock: {cause}}}";
+        yield return $"- {{at: {Onset}, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
             + $"market: {Token.Market},";
-        yield return $"       venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
+        yield return $"   venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
     }
 
-    /// <summary>Returns the limits that accept the theft itself, and the routes to it.</summary>
-    public IEnumerable<StarterLimit> ListLimits(ComponentCatalog catalog)
+    /// <summary>Proposes the limits that accept the theft itself, and the routes to it.</summary>
+    private void ProposeLimits(CampaignWriter writer, ComponentCatalog catalog)
     {
-        var bridge = Bridge.Instance;
-        var analysis = LostQuorum is { AnnualRate: null } ? AnalyseWithOwner(catalog) : new ExactAnalysis(bridge);
-        double Compute(string figure) => analysis.FindFigure(bridge.Name, figure)?.Compute() ?? 0;
-        var largest = analysis.GetRoutes(bridge.Name).Select(route => route.Takes ?? 0)
+        var instance = Bridge.Instance;
+        var analysis = LostQuorum is { AnnualRate: null } ? AnalyseWithOwner(catalog) : new ExactAnalysis(instance);
+        double Compute(string figure) => analysis.FindFigure(instance.Name, figure)?.Compute() ?? 0;
+        var largest = analysis.GetRoutes(instance.Name).Select(route => route.Takes ?? 0)
             .Append(Compute(ExactFigure.QuorumLoss)).Max();
-        yield return new StarterLimit(
+        writer.Propose(
             $"{Bridge.Name}.stolen.p95", $"< {Dollars(MissingLimit.SuggestBound(largest))}",
-            "ASSUMED: a quarter above the largest theft");
-        yield return new StarterLimit(
+            "a quarter above the largest theft");
+        writer.Propose(
             $"{Bridge.Name}.{ExactFigure.AnnualLoss}", $"< {Dollars(RateMargin * Compute(ExactFigure.AnnualLoss))}",
-            "ASSUMED: twice today's expected loss a year");
+            "twice today's expected loss a year");
     }
 
     private ExactAnalysis AnalyseWithOwner(ComponentCatalog catalog)

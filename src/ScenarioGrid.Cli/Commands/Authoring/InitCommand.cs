@@ -123,8 +123,8 @@ internal sealed class InitCommand
             + "\nWith --positions and --assets, the campaign of a lender or of perps uses your own accounts.\n\n"
             + "With --positions and --quotes, the template options compares hedging rules for your own desk. "
             + "With --change or --margin too, it tests the margin of an exchange on its accounts.\n\n"
-            + "With --from, it connects several lenders, their venues and a bridge in one campaign.\n\n"
-            + "Example: scenariogrid init --from 'aave-*' 'pool-*' rseth-bridge ./morpho-blue\n\n"
+            + "With --from, it connects lenders, exchanges, funds, venues and bridges in one campaign.\n\n"
+            + "Example: scenariogrid init --from '*' ./morpho-blue --crisis october-2025\n\n"
             + "Example: scenariogrid init bridge --dir my-bridge\n\n"
             + "Example: scenariogrid init aave-v3 --positions positions.csv --assets assets.csv "
             + "--change wstETH.supplyCap=450000")
@@ -280,27 +280,21 @@ internal sealed class InitCommand
         var errors = new List<string>();
         CommandException Fail() => new(ExitCode.Usage, string.Join('\n', errors));
 
+        var question = _system.ReadQuestion(parsed);
         await using var connection = await _system.ConnectAsync(parsed, stop);
         var snapshots = await _system.ReadAsync(parsed, connection);
         var system = snapshots.Couple(_system.ReadFollows(parsed), errors) ?? throw Fail();
         var depths = _factors.ReadDepths(parsed, system.Markets);
         var paths = ListFiles(depths).Prepend(markets).OfType<string>().ToList();
         var names = GetLocalNames(paths, folder);
-        var question = new StarterQuestion
+        var terms = new StarterQuestion
         {
             Depths = depths.ToDictionary(pair => pair.Key, pair => WithLocalName(pair.Value, folder)),
             Oracles = _factors.ReadOracles(parsed, system.Markets),
             Policy = _policy.Read(parsed, system.Books),
         };
-        var missing = new MissingOptions();
-        (string, string)? fitted = markets is null ? null : (markets, names[0]);
-        var text = SystemCampaign.Create(system, parsed.GetCatalog(), question, fitted, errors, missing);
-        errors.AddRange(missing.LacksOracles ? [missing.Describe()!] : []);
-        if (text is null || errors.Count > 0)
-        {
-            throw Fail();
-        }
-
+        question = question with { Terms = terms, MarketsFile = markets is null ? null : (markets, names[0]) };
+        var (text, notes) = SystemCampaign.Create(system, parsed.GetCatalog(), question, errors) ?? throw Fail();
         var trial = Directory.CreateTempSubdirectory("scenariogrid-init-");
         try
         {
@@ -315,7 +309,7 @@ internal sealed class InitCommand
         }
 
         string[] added = snapshots.FormatImported() is null ? [] : [SystemCampaign.InstancesFile];
-        var exitCode = WriteStarter(parsed, text, missing.Describe(), paths, added);
+        var exitCode = WriteStarter(parsed, text, notes.Count > 0 ? string.Join('\n', notes) : null, paths, added);
         WriteImported(snapshots, folder);
         return exitCode;
     }

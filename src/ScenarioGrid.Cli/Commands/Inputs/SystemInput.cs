@@ -1,9 +1,12 @@
 using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
+using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Grains.Snapshots;
+using ScenarioGrid.Starters.Systems;
 
 namespace ScenarioGrid.Cli.Commands.Inputs;
 
@@ -23,14 +26,30 @@ internal sealed class SystemInput
     private readonly Option<string[]> _follows = new("--follows")
     {
         Description = "With --from, the bridged token with which an asset fails, such as agETH=rsETH, or the asset "
-            + "itself if it is independent; repeatable",
+            + "itself for a price of its own; repeatable",
         HelpName = "asset=token",
+    };
+
+    private readonly Option<string[]> _crises = new("--crisis")
+    {
+        Description = "With --from, a crisis of the library to add as a named case, such as october-2025; repeatable",
+        HelpName = "name",
+    };
+
+    private readonly Option<string[]> _covers = new("--covers")
+    {
+        Description = "With --from, the protocols that an insurance fund covers, such as umbrella=aave,spark; "
+            + "repeatable",
+        HelpName = "fund=names",
     };
 
     public void AddTo(Command command)
     {
         command.Options.Add(_from);
         command.Options.Add(_follows);
+        _crises.CompletionSources.Add(_ => CrisisLibrary.All.Select(crisis => crisis.Name));
+        command.Options.Add(_crises);
+        command.Options.Add(_covers);
         _registry.AddTo(command);
     }
 
@@ -42,11 +61,24 @@ internal sealed class SystemInput
         var isGiven = GetSources(parsed).Length > 0;
         CommonOptions.Require(isGiven || parsed.GetResult(_follows) is null,
             "--follows needs --from; for a single book, use the column 'follows' in its file of assets");
+        foreach (var other in new[] { _crises, _covers })
+        {
+            CommonOptions.Require(isGiven || parsed.GetResult(other) is null, $"{other.Name} needs --from");
+        }
+
         return isGiven;
     }
 
     /// <summary>Returns the token that each named asset follows.</summary>
     public Dictionary<string, string> ReadFollows(ParseResult parsed) => CommonOptions.ParsePairs(parsed, _follows);
+
+    /// <summary>Returns the crises to add, and the protocols that each fund covers.</summary>
+    public SystemQuestion ReadQuestion(ParseResult parsed) => new()
+    {
+        Crises = [.. (parsed.GetValue(_crises) ?? []).Distinct().Select(FindCrisis)],
+        Covers = CommonOptions.ParsePairs(parsed, _covers)
+            .ToDictionary(pair => pair.Key, pair => pair.Value.Split(',', StringSplitOptions.TrimEntries)),
+    };
 
     /// <summary>Connects to the registry, or returns null if only folders are named.</summary>
     public async Task<MonitoringConnection?> ConnectAsync(ParseResult parsed, CancellationToken stop) =>
@@ -74,6 +106,13 @@ internal sealed class SystemInput
         }
 
         return snapshots;
+    }
+
+    private static Crisis FindCrisis(string name)
+    {
+        var known = CrisisLibrary.All.Select(crisis => crisis.Name).ToList();
+        return CrisisLibrary.Find(name) ?? throw new CommandException(ExitCode.Usage, "--crisis: there is no crisis "
+            + $"{Diagnostic.Quote(name)}{Suggestion.Text(name, known)} (known: {string.Join(", ", known)})");
     }
 
     private static bool IsFolder(string source) => source.AsSpan().ContainsAny('/', '\\');
