@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.MarketData;

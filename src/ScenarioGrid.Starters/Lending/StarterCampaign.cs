@@ -308,7 +308,8 @@ public sealed class StarterCampaign
         var writer = CreateWriter();
         writer.Missing.AddRange(missing.Oracles.Select(MissingOptions.AskForOracle));
         writer.Instances.AddRange(FormatChain());
-        writer.Instances.AddRange(_factors.SelectMany(f => new FactorInstances(f, _question, _files.Imported).Format()));
+        var instances = _factors.Select(factor => new FactorInstances(factor, _question, _files.Imported));
+        writer.Instances.AddRange(instances.SelectMany(factor => factor.Format()));
         writer.Instances.AddRange(["", "lending:", .. FormatLender(attacks).Select(line => $"  {line}")]);
         writer.Correlations.AddRange(FormatCorrelations(_factors));
         writer.Stress.AddRange(shocks.SelectMany(shock => new[] { shock.Format(), shock.FormatFlight() }));

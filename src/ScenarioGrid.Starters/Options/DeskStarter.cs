@@ -29,8 +29,8 @@ public static class DeskStarter
         if (files.Book.Accounts.Count > 1 && files.Book.Accounts.Any(CanBeRuined))
         {
             // The valuation shows a loss that no case simulates.
-            writer.Missing.Add(
-                new MissingFact("a separate test of each account", "They are pooled, but one can lose all its equity."));
+            writer.Missing.Add(new MissingFact(
+                "a separate test of each account", "They are pooled, but one can lose all its equity."));
         }
 
         writer.Instances.Add(FormatInstances(files));
@@ -87,7 +87,8 @@ public static class DeskStarter
         const string Calm = ", calm.severity: 1";
         writer.Uncertainties.AddRange([$"crash.size: [{MoveSize}]", "surface.fallResponse: [50 /yr]"]);
         writer.StressCases.AddRange(moves.Count > 0 ? ["# calmer markets that harm this desk"] : []);
-        writer.StressCases.AddRange(moves.Select(move => $"- {{crash.size: {Percent(move)}{(move == 0 ? Calm : "")}}}"));
+        writer.StressCases.AddRange(
+            moves.Select(move => $"- {{crash.size: {Percent(move)}{(move == 0 ? Calm : "")}}}"));
     }
 
     private static void AddQuestion(CampaignWriter writer)

@@ -1,5 +1,5 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
-using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Perpetuals;
 using static ScenarioGrid.Starters.StarterYaml;

@@ -84,8 +84,9 @@ public sealed class CoupledSystem
 
         // An exchange often has the name of its chain.
         var names = members.Select(member => member.Name).ToHashSet();
-        var kept = members.OrderBy(member => member.Name, StringComparer.Ordinal)
-            .Select(m => m.Chain is { } chain && names.Contains(chain) ? m with { Chain = $"{chain}-chain" } : m).ToList();
+        SystemMember AvoidName(SystemMember member) =>
+            member.Chain is { } chain && names.Contains(chain) ? member with { Chain = $"{chain}-chain" } : member;
+        var kept = members.OrderBy(member => member.Name, StringComparer.Ordinal).Select(AvoidName).ToList();
         var omitted = kept.Select(Omission.CheckRole).OfType<Omission>().ToList();
         CoupledSystem system;
         int known;

@@ -96,7 +96,8 @@ internal sealed record Omission(SystemMember Member, string Reason, string Remed
     {
         static IEnumerable<string> GetSymbols(SystemLender lender) => lender.Priced.Select(total => total.Asset.Name);
 
-        var nearest = system.Lenders.OrderBy(lender => Suggestion.FindNearest(member.Asset!, GetSymbols(lender)) is null)
+        var nearest = system.Lenders
+            .OrderBy(lender => Suggestion.FindNearest(member.Asset!, GetSymbols(lender)) is null)
             .ThenBy(lender => lender.Member.Chain != member.Chain).FirstOrDefault();
         return nearest is null
             ? ""

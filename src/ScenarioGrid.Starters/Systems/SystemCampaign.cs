@@ -50,8 +50,9 @@ public sealed record SystemCampaign(string Text, IReadOnlyList<string> Notes)
     private static StarterFactor[] FindFactors(CoupledSystem system, SystemQuestion question, List<string> errors)
     {
         var problems = new DiagnosticBag();
-        var fitted = question.MarketsFile is { } file ? StarterCampaign.ReadMarkets(file.Path, file.Name, problems) : [];
-        var factors = system.Assets.FindFactors(system.Lenders, system.Unlent, question.Terms.Oracles, fitted, problems);
+        var fitted = question.MarketsFile is var (path, name) ? StarterCampaign.ReadMarkets(path, name, problems) : [];
+        var oracles = question.Terms.Oracles;
+        var factors = system.Assets.FindFactors(system.Lenders, system.Unlent, oracles, fitted, problems);
         errors.AddRange(problems.Sorted().Select(problem => problem.Message));
         errors.AddRange(factors.Select(StarterCampaign.CheckOracle).OfType<string>());
 
@@ -86,9 +87,9 @@ public sealed record SystemCampaign(string Text, IReadOnlyList<string> Notes)
     {
         var lends = system.Lenders.Count > 0;
         var hours = Math.Max(lends ? 24 : 3, Math.Ceiling(crisesEnd / Hour));
-        var description = "What does each protocol lose in each crisis, while all share their markets and venues?"
-            + (lends ? " Borrowers are assumed not to defend their positions, unless a snapshot sets their policy." : "");
-        var writer = new CampaignWriter("my-system", description)
+        const string Question = "What does each protocol lose in each crisis, while all share markets and venues?";
+        const string Policy = "Borrowers are assumed not to defend their positions, unless a snapshot sets that.";
+        var writer = new CampaignWriter("my-system", lends ? $"{Question} {Policy}" : Question)
         {
             Horizon = FormattableString.Invariant($"{hours}h"),
             Tick = hours < 24 ? "30s" : "6m",
@@ -100,7 +101,8 @@ public sealed record SystemCampaign(string Text, IReadOnlyList<string> Notes)
 
     private static void AddObjectives(CampaignWriter writer, CoupledSystem system, SystemTheft[] thefts, string main)
     {
-        void AddSum(string name, IEnumerable<string> terms) => writer.Measures.Add($"{name}: {string.Join(" + ", terms)}");
+        void AddSum(string name, IEnumerable<string> terms) =>
+            writer.Measures.Add($"{name}: {string.Join(" + ", terms)}");
 
         AddSum("totalBadDebt", system.Protocols.Select(protocol => $"{protocol.Member.Name}.badDebt"));
         writer.Objectives.Add($"loss: minimise totalBadDebt.es95 in {main}");

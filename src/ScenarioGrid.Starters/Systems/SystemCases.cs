@@ -65,16 +65,15 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
     }
 
     /// <summary>Returns the entry of <c>scenario.cases</c> that lists some entries of the schedule.</summary>
-    public static string FormatCase(string name, IEnumerable<string> entries) =>
-        $"{name}: [{Wrap(entries, LineLength)}]";
+    public static string FormatCase(string name, IEnumerable<string> entries) => $"{name}: [{Wrap(entries)}]";
 
     /// <summary>Returns the items of a list in flow style, with further lines indented.</summary>
-    public static string Wrap(IEnumerable<string> items, int lineLength = LineLength)
+    public static string Wrap(IEnumerable<string> items)
     {
         List<string> lines = [];
         foreach (var item in items)
         {
-            if (lines.Count > 0 && lines[^1].Length + item.Length < lineLength)
+            if (lines.Count > 0 && lines[^1].Length + item.Length < LineLength)
             {
                 lines[^1] += $", {item}";
             }
@@ -163,8 +162,8 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
         string Move(StarterFactor factor, double share) => share <= -1 && factor.IsLongTail
             ? DefineFlashCrash(factor, "1m")
             : DefineMove(factor, share < 0 ? "fall" : "squeeze", share, "40m");
-        string Gap(StarterFactor factor, int sign) =>
-            DefineMove(factor, sign < 0 ? "gap-down" : "gap-up", withOptions.Contains(factor) ? sign : sign / 2.0, "0s");
+        string Gap(StarterFactor factor, int sign) => DefineMove(
+            factor, sign < 0 ? "gap-down" : "gap-up", withOptions.Contains(factor) ? sign : sign / 2.0, "0s");
 
         AddMoves("flash-crash", roots.Select(factor => Move(factor, -1)));
         Main = Main.Length > 0 ? Main : "flash-crash";
@@ -203,7 +202,8 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
     /// <summary>Returns the name of an entry in which half of the depth leaves some venues, if there are any.</summary>
     private string[] AddFlight(string name, string onset, string halfLife, IEnumerable<string> venues)
     {
-        var flights = venues.Distinct().Select(v => $"shock: liquidity-flight, venue: {v}, halfLife: {halfLife}").ToList();
+        var flights = venues.Distinct()
+            .Select(venue => $"shock: liquidity-flight, venue: {venue}, halfLife: {halfLife}").ToList();
         if (flights.Count == 0)
         {
             return [];

@@ -105,7 +105,8 @@ internal sealed class SystemCrisis
         bool IsForm(StarterFactor factor)
         {
             var name = factor.Name.Replace(StarterFactor.LockedSuffix, "", StringComparison.Ordinal);
-            var isPricedAlike = FactorNames.IsMajor(symbol) ? factor.Price >= FactorNames.MinMajorPrice : factor.IsPegged;
+            var isPricedAlike =
+                FactorNames.IsMajor(symbol) ? factor.Price >= FactorNames.MinMajorPrice : factor.IsPegged;
             return AssetSymbols.IsSameOrWrapped(name, symbol)
                 || (isPricedAlike && name.EndsWith(symbol, StringComparison.Ordinal));
         }

@@ -122,7 +122,8 @@ internal sealed class SystemWiring(CoupledSystem system, StarterFactor[] factors
     private IEnumerable<MissingFact> AskForDepth(StarterFactor factor, string site)
     {
         var market = factor.Name;
-        var isMaterial = GetSellers(factor, site).Any(p => p.GetValue(market) >= SystemProtocol.MaterialShare * p.Value);
+        var isMaterial = GetSellers(factor, site)
+            .Any(seller => seller.GetValue(market) >= SystemProtocol.MaterialShare * seller.Value);
         if (isMaterial && LacksDepth(factor, site) && !question.Depths.ContainsKey(market))
         {
             var elsewhere = system.FindVenues(market) is [var other, ..] ? $" {other.Name} is on {other.Chain}." : "";
@@ -173,7 +174,8 @@ internal sealed class SystemWiring(CoupledSystem system, StarterFactor[] factors
         if (system.FindRouter(factor.Name, site) is { } registered)
         {
             var all = registered.Venues.Count < venues.Count ? $"venues: [{names}]" : null;
-            yield return (registered with { Name = router, Chain = chain }).Format($"market: {Quote(factor.Market)}", all);
+            var placed = registered with { Name = router, Chain = chain };
+            yield return placed.Format($"market: {Quote(factor.Market)}", all);
         }
         else if (IsSold(factor, site))
         {
