@@ -20,7 +20,7 @@ internal sealed record Omission(SystemMember Member, string Reason, string Remed
     /// <summary>Returns the omission of a member that fits into no system, or null.</summary>
     public static Omission? CheckRole(SystemMember member) => member switch
     {
-        { Book: not null } or { Markets: not null } or { Venues.Count: > 0 } => null,
+        { Book: not null } or { IsExchange: true, Markets: not null } or { Venues.Count: > 0 } => null,
         { IsFund: true, HoldsToken: false } => null,
         { IsBridge: true } when member.HasSlot("stake") =>
             new(member, "can be robbed only by an attack on the validators of its source chain", ByHand),

@@ -18,6 +18,9 @@ internal sealed class SystemCrisis
 {
     private const string Flight = "liquidity-flight";
 
+    /// <summary>It starts at once, before ordinary moves close the riskiest positions.</summary>
+    private const int OnsetSeconds = 60;
+
     private readonly Crisis _crisis;
     private readonly SystemWiring _wiring;
     private readonly SystemTheft[] _thefts;
@@ -69,11 +72,12 @@ internal sealed class SystemCrisis
 
     /// <summary>Returns the time in seconds at which its last shock ends. Liquidity may stay away for longer.</summary>
     public double GetEnd(ComponentCatalog catalog) =>
-        _events.Where(item => item.Shock != Flight).Select(item => 60 + item.GetEnd(catalog)).DefaultIfEmpty().Max();
+        _events.Where(item => item.Shock != Flight)
+            .Select(item => OnsetSeconds + item.GetEnd(catalog)).DefaultIfEmpty().Max();
 
     public void AddTo(CampaignWriter writer)
     {
-        writer.Missing.AddRange(Unbound.Where(_markets.ContainsKey).SelectMany(AskForPrice));
+        writer.Missing.AddRange(_markets.Keys.SelectMany(AskForPrice));
         if (_events.Length == 0)
         {
             var roles = _crisis.Roles.Select(role => $"{role.Name} ({role.Description})");
@@ -83,7 +87,7 @@ internal sealed class SystemCrisis
         }
 
         // The sale of stolen tokens starts with the breach.
-        var onset = RobsBridges ? SystemTheft.Onset : "1m";
+        var onset = RobsBridges ? SystemTheft.Onset : FormattableString.Invariant($"{OnsetSeconds}s");
         var targets = Bound.Select(role => $"{role}: [{SystemCases.Wrap(_targets[role])}]");
         writer.Stress.AddRange(Notes.Select(note => $"# {note}"));
         writer.Stress.Add($"- {{at: {onset}, name: {Name}, crisis: {Name},\n  {SystemCases.Wrap(targets)}}}");
@@ -140,7 +144,8 @@ internal sealed class SystemCrisis
     private IEnumerable<MissingFact> AskForPrice(string role)
     {
         var held = _wiring.System.Lenders.SelectMany(lender => lender.Material, (lender, asset) => (lender, asset))
-            .Where(item => AssetSymbols.IsSameOrWrapped(item.asset.Name, GetSymbol(role)));
+            .Where(item => AssetSymbols.IsSameOrWrapped(item.asset.Name, GetSymbol(role)))
+            .Where(item => !_markets[role].Any(factor => factor.Name == item.asset.Factor));
         return held.Take(1).Select(item => Ask(item.lender.Member.Name, item.asset));
     }
 

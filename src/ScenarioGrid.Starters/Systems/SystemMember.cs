@@ -42,7 +42,7 @@ public sealed record SystemMember(string Name, string? Chain, InstanceSpec Insta
     internal bool HasFactors =>
         Markets is not null || (Book is not null && (Instance.Kind.AcceptsFactorPricing || Book.Pricing is not null));
 
-    internal bool IsExchange => Instance.Kind.Family == Family.Margin && HasSlot("oracle");
+    internal bool IsExchange => Instance.Kind.Family == Family.Margin && (Markets is not null || HasSlot("oracle"));
 
     internal bool IsSurface => Instance.Kind.Name == "volatility-surface";
 

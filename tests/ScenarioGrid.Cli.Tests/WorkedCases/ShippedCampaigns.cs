@@ -119,7 +119,7 @@ internal sealed class ShippedCampaigns : IDisposable
         var system = CoupledSystem.Create(members, new Dictionary<string, string>(), errors);
         var text = system is null
             ? null
-            : SystemCampaign.Create(system, BuiltInComponents.Catalog, new StarterQuestion(), null, errors);
+            : SystemCampaign.Create(system, BuiltInComponents.Catalog, new SystemQuestion(), errors)?.Text;
         Assert.True(text is not null, string.Join('\n', errors));
         return LoadText(text);
     }

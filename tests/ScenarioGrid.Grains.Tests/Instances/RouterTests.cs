@@ -271,8 +271,8 @@ public sealed class RouterTests(SystemTests.Silos silos) : IClassFixture<SystemT
 
         var router = campaign.Instances.Single(instance => instance.Name == "router-rseth-ethereum");
         Assert.Equal((0.02, "pool"), (Get(router, "slippageLimit"), router.Slots["venues"].Single()));
-        Assert.Null(await _system.WriteAsync());
-        Assert.Contains("router must be the only router", Assert.Single(_system.Errors));
+        Assert.DoesNotContain("from: router", await _system.WriteAsync());
+        Assert.Contains(_system.Notes, note => note.StartsWith("missing: router,", StringComparison.Ordinal));
     }
 
     [Fact]

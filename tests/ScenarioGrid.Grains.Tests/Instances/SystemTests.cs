@@ -73,9 +73,10 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
 
         var campaign = await _system.BindAsync(await _system.WriteAsync());
 
-        var names = campaign.StressCases.All.Select(stressCase => stressCase.Name);
-        Assert.Equal(2, names.Count(name => name.Contains("crv-crash.fall", StringComparison.Ordinal)));
-        Assert.DoesNotContain(names, name => name.Contains("eth-crash.fall", StringComparison.Ordinal));
+        var flashes = campaign.NamedCases.Where(named => campaign.Shocks.Any(
+            shock => shock.Name == "crv-flash-crash" && named.Includes(shock.Name)));
+        Assert.Equal([false, true], flashes.Select(named => named.Includes("kelp-breach")));
+        Assert.DoesNotContain(campaign.Shocks, shock => shock.Name == "eth-flash-crash");
     }
 
     [Fact]
@@ -210,8 +211,8 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await _system.AddLenderAsync("odd", "ethereum", "rsETHx");
 
         Assert.True((await _system.BindAsync(earlier)).IsDraft);
-        Assert.Null(await _system.WriteAsync());
-        Assert.Matches("kelp .* odd .*--follows rsETHx=rsETH ", Assert.Single(_system.Errors));
+        Assert.True((await _system.BindAsync(await _system.WriteAsync())).IsDraft);
+        Assert.Matches("kelp .* odd .*--follows rsETHx=rsETH ", string.Join('\n', _system.Notes));
 
         _system.Follows["rsETHx"] = follows;
         await _system.AddPoolAsync("other", "ethereum", "rsETHx");
@@ -263,8 +264,10 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         await _system.AddBookAsync("odd", "ethereum", Pair,
             Header + "long,WETH,1000,0\nlong,DAI,0,1400000\nshort,DAI,9000000,0\nshort,WETH,0,10");
 
-        Assert.Matches(
-            @"\{eth-crash.size: 30 %, kelp-breach.severity: 0, .*odd.largestBorrowerDraw", await _system.WriteAsync());
+        var text = await _system.WriteAsync();
+
+        Assert.Contains("eth-rally: [eth-rally,", text);
+        Assert.Contains("odd.largestBorrowerDraw: 100 %", text);
     }
 
     [Fact]
@@ -280,7 +283,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var limited = (await _system.BindAsync(text)).Limits.Select(limit => limit.Text.Split(' ')[0]).ToList();
         Assert.Contains("aave.failureLoss.cbETH", limited);
         Assert.Contains("odd.failureLoss.cbETH", limited);
-        Assert.Contains("cbeth-depeg.size: -8.3 %", text);
+        Assert.Contains("market: cbeth, size: -8.3 %", text);
         Assert.DoesNotContain("stale-price-borrow", text);
     }
 
@@ -319,15 +322,15 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
 
     [Theory]
     [InlineData("wrsETH", "multisig", "kelp backs wrsETH, but aave lists rsETH")]
-    [InlineData("rsETH", "light-client", "a theft from kelp needs")]
-    public async Task A_theft_that_would_miss_a_lender_is_an_error(string asset, string type, string error)
+    [InlineData("rsETH", "light-client", "missing: kelp, which")]
+    public async Task A_theft_that_would_miss_a_lender_is_listed_as_missing(string asset, string type, string note)
     {
         await _system.AddLenderAsync("aave", "ethereum");
         await _system.AddLenderAsync("moon", "base", "wrsETH");
         await _system.AddBridgeAsync("kelp", asset, type: type);
 
-        Assert.Null(await _system.WriteAsync());
-        Assert.Contains(error, string.Concat(_system.Errors));
+        Assert.Contains("missing:", await _system.WriteAsync(isConfirmed: false));
+        Assert.Contains(note, string.Concat(_system.Notes));
     }
 
     [Fact]
@@ -348,16 +351,15 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     }
 
     [Theory]
-    [InlineData("price", "aave")]
-    [InlineData("address", "curve")]
-    [InlineData("symbol", "aave")]
-    [InlineData("venue's chain", "aave")]
-    [InlineData("lender's chain", "aero")]
-    [InlineData("same token", "kelp")]
-    [InlineData("second token", "kelp")]
-    [InlineData("no chain", "--chain")]
-    [InlineData("no asset", "--asset")]
-    public async Task An_unmatched_or_ambiguous_asset_is_an_error_that_names_both_sides(string fault, string other)
+    [InlineData("price", "aave", true)]
+    [InlineData("address", "curve", true)]
+    [InlineData("same token", "kelp", true)]
+    [InlineData("second token", "kelp", true)]
+    [InlineData("symbol", "aave", false)]
+    [InlineData("venue's chain", "aave", false)]
+    [InlineData("no asset", "--asset", false)]
+    public async Task A_contradiction_is_an_error_and_an_unmatched_asset_is_missing(
+        string fault, string other, bool isError)
     {
         await _system.AddAllAsync();
         var pool = _system.Describe("kind: constant-product-venue", "ethereum", "rsETH");
@@ -367,15 +369,13 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         faults["address"] = () => _system.PushAsync("odd", pool with { Addresses = new() { ["rsETH"] = "0xbb" } });
         faults["symbol"] = () => _system.AddPoolAsync("odd", "ethereum", "rsEHT");
         faults["venue's chain"] = () => _system.AddPoolAsync("odd", "mainnet", "WETH");
-        faults["lender's chain"] = () => _system.AddLenderAsync("odd", "linea");
         faults["same token"] = () => _system.AddBridgeAsync("odd");
         faults["second token"] = () => _system.AddBridgeAsync("odd", "USDC");
-        faults["no chain"] = () => _system.AddPoolAsync("odd", chain: null, "rsETH");
         faults["no asset"] = () => _system.AddPoolAsync("odd", "base", asset: null);
         await faults[fault]();
 
-        Assert.Null(await _system.WriteAsync());
-        Assert.Contains(_system.Errors, error => error.Contains("odd") && error.Contains(other));
+        Assert.Equal(isError, await _system.WriteAsync() is null);
+        Assert.Contains(isError ? _system.Errors : _system.Notes, line => line.Contains("odd") && line.Contains(other));
     }
 
     [Theory]
@@ -393,8 +393,8 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var credit = exposure.Exposed.Sum(row => row.Stake.OpenCredit!.Value);
 
         var text = await _system.WriteAsync();
-        var campaign = await _system.BindAsync(text, "paths=16", "uncertainties={}");
-        var calm = await _system.BindAsync(text, "paths=16", "uncertainties={}", "kelp-breach.severity=0");
+        var campaign = await BindBaseAsync(text);
+        var calm = await BindBaseAsync(text, "kelp-breach.severity=0");
 
         Assert.InRange(GetMean(campaign, "aave.attackBorrowed"), 0.9 * credit, 1.1 * credit);
         Assert.Equal(0, GetMean(calm, "aave.attackBorrowed"));
@@ -447,7 +447,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
         var (campaign, inputs) = await campaigns.BindAsync(text, TableSet.Empty, [], _system.Owner);
 
         Assert.Equal(36, inputs.Length);
-        Assert.Equal(47, campaign.Limits.Count);
+        Assert.Equal(47, campaign.Limits.DistinctBy(limit => limit.Text.Split(' ')[0]).Count());
     }
 
     [Fact]
@@ -494,7 +494,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     private Task<Campaign> BindBaseAsync(string? text, params string[] overrides) =>
         _system.BindAsync(text, ["paths=16", "uncertainties={}", "assumptions={}", .. overrides]);
 
-    private static double GetMean(Campaign campaign, string measure)
+    internal static double GetMean(Campaign campaign, string measure)
     {
         var result = CellRunner.Run(new ScenarioPlan(campaign), [0]).Single();
         var statistics = campaign.Statistics.ToList();

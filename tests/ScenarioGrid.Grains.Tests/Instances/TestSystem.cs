@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
@@ -25,6 +26,13 @@ internal sealed class TestSystem(MonitoringCluster cluster)
     public Dictionary<string, AssetOracle> Oracles { get; } = [];
 
     public Dictionary<string, double> Accepted { get; } = [];
+
+    public List<string> Crises { get; } = [];
+
+    public Dictionary<string, string[]> Covers { get; } = [];
+
+    /// <summary>The notes of the last campaign, which name what is missing.</summary>
+    public IReadOnlyList<string> Notes { get; private set; } = [];
 
     private IRegistryService Registry => cluster.Registry;
 
@@ -65,7 +73,19 @@ internal sealed class TestSystem(MonitoringCluster cluster)
             """);
     }
 
-    public Task AddBookAsync(string name, string chain, string assets, string positions, string kind = "cdp-lending")
+    /// <summary>Registers an exchange with a long and a short of 2M USD in each market, at fivefold leverage.</summary>
+    public Task AddExchangeAsync(string name, string? chain, params string[] markets)
+    {
+        var tiers = markets.Select(market => $"{market},0,0.04,0.02,{market.Split('-')[0]}\n");
+        var positions = markets.Select(
+            m => $"long-{m},{m},1000,2000,2000,400000\nshort-{m},{m},-1000,2000,2000,400000\n");
+        return AddBookAsync(
+            name, chain, "market,tierStart,initialMargin,maintenanceMargin,follows\n" + string.Concat(tiers),
+            "account,market,size,entryPrice,markPrice,accountValue\n" + string.Concat(positions), "perpetual-margin");
+    }
+
+    public Task AddBookAsync(
+        string name, string? chain, string assets, string positions, string kind = "cdp-lending")
     {
         using var folder = new TempFolder();
         File.WriteAllText(Path.Combine(folder.Path, "assets.csv"), assets);
@@ -89,7 +109,8 @@ internal sealed class TestSystem(MonitoringCluster cluster)
     public Task PushAsync(string name, SnapshotContent content) => Registry.PushSnapshotAsync(name, content, Owner);
 
     /// <summary>Returns the reviewed campaign of all instances, or null if there are <see cref="Errors"/>.</summary>
-    public async Task<string?> WriteAsync()
+    /// <param name="isConfirmed">False to delete only <c>draft</c>, and keep the list of what is missing.</param>
+    public async Task<string?> WriteAsync(bool isConfirmed = true)
     {
         Errors.Clear();
         var snapshots = new SystemSnapshots(MonitoringCluster.Catalog);
@@ -99,11 +120,18 @@ internal sealed class TestSystem(MonitoringCluster cluster)
         }
 
         var system = snapshots.Couple(Follows, Errors);
-        var question = new StarterQuestion { Oracles = Oracles, Policy = new LendingPolicy { Accepted = Accepted } };
-        var text = system is null
+        var question = new SystemQuestion
+        {
+            Terms = new StarterQuestion { Oracles = Oracles, Policy = new LendingPolicy { Accepted = Accepted } },
+            Crises = Crises.ConvertAll(name => CrisisLibrary.Find(name)!),
+            Covers = Covers,
+        };
+        var campaign = system is null
             ? null
-            : SystemCampaign.Create(system, BuiltInComponents.Catalog, question, null, Errors);
-        return text?.Replace("draft: true", "", StringComparison.Ordinal);
+            : SystemCampaign.Create(system, BuiltInComponents.Catalog, question, Errors);
+        Notes = campaign?.Notes ?? [];
+        var review = isConfirmed ? @"draft: true.*\n(missing:.*\n(  - .*\n)+)?" : @"draft: true.*\n";
+        return campaign is null ? null : Regex.Replace(campaign.Text, review, "");
     }
 
     public async Task<Campaign> BindAsync(string? text, params string[] overrides)

@@ -130,7 +130,7 @@ public sealed class MonitoringCommandTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task Init_connects_an_import_to_a_registered_venue_and_writes_nothing_without_one()
+    public async Task Init_connects_an_import_to_a_registered_venue_and_lacks_the_depth_without_one()
     {
         var import = Directory.CreateDirectory(_folder["aave"]).FullName;
         void Write(string name, string text) => File.WriteAllText(Path.Combine(import, name), text);
@@ -138,17 +138,28 @@ public sealed class MonitoringCommandTests : IDisposable
         Write("a.csv", "asset,price,threshold,bonus,follows\nWETH,2000,0.8,0.05,ETH\nUSDC,1,0,0,USD");
         Write("instances.yaml", "{kind: cdp-lending, positions: {file: p.csv, assets: a.csv}}");
         Write("provenance.json", """{"chainId": 8453, "blockHash": "0x", "blockTime": "2026-01-01T00:00:00Z"}""");
-        string[] init = ["init", "--dir", _folder["system"], "--from", import];
 
-        (await ConsoleRun.RunAsync(init)).Expect(ExitCode.Usage);
-        Assert.False(Directory.Exists(_folder["system"]));
+        var first = await ConsoleRun.RunAsync("init", "--dir", _folder["first"], "--from", import);
+        Assert.Contains("missing: the depth of ETH on base", first.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
 
         await PushAsync("40M", "--chain", "base", "--asset", "WETH", "--quote", "USDC");
         var exposure = (await RunAsync("instance", "exposure", "WETH")).Expect(ExitCode.Ok);
         Assert.Contains("$20M", exposure.Out, StringComparison.Ordinal);
-        (await RunAsync([.. init, "weth-*"])).Expect(ExitCode.Ok);
+        var second = await RunAsync("init", "--dir", _folder["system"], "--from", import, "weth-*");
+        Assert.DoesNotContain("missing:", second.Expect(ExitCode.Ok).Error, StringComparison.Ordinal);
         Directory.Delete(import, recursive: true);
         (await RunAsync("validate", _folder["system/campaign.yaml"])).Expect(ExitCode.Ok);
+    }
+
+    [Theory]
+    [InlineData("init --from x --crisis october-2024", "october-2025")]
+    [InlineData("init aave-v3 --crisis october-2025", "--from")]
+    public async Task Init_rejects_a_crisis_that_it_cannot_add(string line, string hint)
+    {
+        var result = await ConsoleRun.RunAsync([.. line.Split(' '), "--dir", _folder["system"]]);
+
+        Assert.Contains(hint, result.Expect(ExitCode.Usage).Error, StringComparison.Ordinal);
+        Assert.False(Directory.Exists(_folder["system"]));
     }
 
     [Fact]
