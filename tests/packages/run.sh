@@ -79,7 +79,7 @@ step "the commands of the documentation work in an empty folder"
   docs/method/{gate,decision-rule,changes,assumptions,attack-routes,attackers,statistics,time-step,racing}.md \
   docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in,write-a-rule}.md \
   docs/how-to/{change-a-margin-or-a-cap,change-a-portfolio-margin}.md \
-  docs/how-to/{stress-an-options-portfolio,rebalance-a-portfolio}.md "$@")
+  docs/how-to/{stress-an-options-portfolio,rebalance-a-portfolio,stress-an-ecosystem}.md "$@")
 
 step "the sample component works in explain and run"
 plugin=(--plugin "$work/build/bin/Cppi/release/Cppi.dll")

@@ -6,7 +6,6 @@ using ScenarioGrid.Import.Governance;
 using ScenarioGrid.Import.Pools;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Models;
-using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Systems;
 
 namespace ScenarioGrid.Cli.Tests.WorkedCases;
