@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.MarketSnapshots;
+using ScenarioGrid.Kernel.Options;
 using ScenarioGrid.Kernel.Positions;
 
 namespace ScenarioGrid.Engine.Loading;
@@ -49,7 +50,12 @@ internal sealed class SnapshotFit
     public SpecMap Apply(DiagnosticBag problems)
     {
         // Where snapshots share a market, the one that tolerates the least difference sets its price.
-        foreach (var (name, key, book) in FindData<MarginBook>())
+        foreach (var (name, _, desk) in FindData<OptionDesk>())
+        {
+            _prices.Move(desk.Holdings.Spot, $"{name}.oracle", name);
+        }
+
+        foreach (var (name, key, book) in FindData<MarginBook>().OrderBy(input => GetOracles(input.Instance).Count > 0))
         {
             MoveMarkPrices(name, book);
             if (book.HasTiers && _tree.GetKind(name)!.AcceptsFactorPricing)

@@ -38,9 +38,10 @@ public sealed class EcosystemTests(SystemTests.Silos silos) : IClassFixture<Syst
 
         var campaign = await BindAsync("paths=8", "scenario.horizon=1h");
 
-        // Five times leveraged longs of 2M USD are closed in a book that has lost 98 % of its depth.
         Assert.Equal(["btc", "doge", "sol"], ListTargets(campaign, "october-2025", "price-jump").Order());
-        Assert.True(SystemTests.GetMean(campaign, "perps.liquidated@october-2025") > 2e6);
+
+        // The long in DOGE has 400k USD of margin, and loses at most its 2M USD. The same holds for the two others.
+        Assert.InRange(SystemTests.GetMean(campaign, "perps.badDebt@october-2025"), 1e5, 3 * 1.6e6);
     }
 
     [Theory]
@@ -54,6 +55,31 @@ public sealed class EcosystemTests(SystemTests.Silos silos) : IClassFixture<Syst
 
         Assert.Equal("eth", Follow(await BindAsync(), "exchange", "oracle", "market"));
         Assert.Equal(kind == "portfolio-margin", IsMissing("the implied volatilities of exchange"));
+    }
+
+    [Fact]
+    public async Task A_book_of_options_sets_the_price_that_it_shares_with_a_lender()
+    {
+        await AddLenderAsync();
+        using var folder = new TempFolder();
+        var file = Path.Combine(folder.Path, "options.yaml");
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "p.csv"), """
+            account,market,size,markPrice,accountValue
+            a,ETH-26JUN26-2100-C,-5,,150000
+            a,ETH,2,2100,150000
+            """);
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "q.csv"), """
+            time,asset,expiry,forward,strike,iv
+            2026-06-05T08:00:00Z,ETH,2026-06-26T08:00:00Z,2100,1900,0.65
+            2026-06-05T08:00:00Z,ETH,2026-06-26T08:00:00Z,2100,2100,0.6
+            2026-06-05T08:00:00Z,ETH,2026-06-26T08:00:00Z,2100,2300,0.6
+            """);
+        await File.WriteAllTextAsync(file, "{kind: portfolio-margin, positions: {file: p.csv, quotes: {file: q.csv}}}");
+        await _system.PushFileAsync("options", file, chain: null, asset: "ETH");
+
+        var market = (await BindAsync()).Instances.Single(instance => instance.Name == "eth");
+
+        Assert.Equal(2100, market.Values[market.Kind.IndexOf("spot")], tolerance: 0.01);
     }
 
     [Fact]

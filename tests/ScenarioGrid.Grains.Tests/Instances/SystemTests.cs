@@ -266,7 +266,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
 
         var text = await _system.WriteAsync();
 
-        Assert.Contains("eth-rally: [eth-rally,", text);
+        Assert.Matches(@" eth-rally: \[.*eth-rally,", text);
         Assert.Contains("odd.largestBorrowerDraw: 100 %", text);
     }
 

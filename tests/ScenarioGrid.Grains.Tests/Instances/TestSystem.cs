@@ -92,8 +92,14 @@ internal sealed class TestSystem(MonitoringCluster cluster)
         File.WriteAllText(Path.Combine(folder.Path, "positions.csv"), positions);
         var file = Path.Combine(folder.Path, "lender.yaml");
         File.WriteAllText(file, $"{{kind: {kind}, positions: {{file: positions.csv, assets: assets.csv}}}}");
+        return PushFileAsync(name, file, chain);
+    }
+
+    /// <remarks>The files are read before the method returns.</remarks>
+    public Task PushFileAsync(string name, string file, string? chain, string? asset = null)
+    {
         var read = SnapshotFiles.Read(file, MonitoringCluster.Catalog, new() { DataTime = cluster.Clock.GetUtcNow() });
-        var snapshot = read with { Content = read.Content with { Chain = chain } };
+        var snapshot = read with { Content = read.Content with { Chain = chain, Asset = asset } };
         return SnapshotTransfer.PushAsync(Registry, name, snapshot, Owner);
     }
 
