@@ -35,9 +35,6 @@ internal sealed class CampaignWriter(string name, string description)
     /// <summary>The number of paths. With fewer than 256, the tail of ES 95 would have about ten or fewer.</summary>
     public int Paths { get; init; } = 256;
 
-    /// <summary>True if all paths are simulated even after a limit has failed.</summary>
-    public bool IsExhaustive { get; init; }
-
     public required string Horizon { get; init; }
 
     public required string Tick { get; init; }
@@ -120,9 +117,7 @@ internal sealed class CampaignWriter(string name, string description)
         lines.Add("# Reports quote the description as it is. Update it if you change the system or the question.");
         lines.Add($"description: {Quote(description)}");
         lines.AddRange(Includes.Count > 0 ? [$"include: [{string.Join(", ", Includes.Select(Quote))}]"] : []);
-        lines.AddRange(["seed: 1", FormattableString.Invariant($"paths: {Paths}")]);
-        lines.AddRange(IsExhaustive ? ["exhaustive: true  # Every loss is estimated, even after a limit fails."] : []);
-        return lines;
+        return [.. lines, "seed: 1", FormattableString.Invariant($"paths: {Paths}")];
     }
 
     private IEnumerable<string> FormatScenario() =>

@@ -91,7 +91,6 @@ public sealed record SystemCampaign(string Text, IReadOnlyList<string> Notes)
         const string Policy = "Borrowers are assumed not to defend their positions, unless a snapshot sets that.";
         var writer = new CampaignWriter("my-system", lends ? $"{Question} {Policy}" : Question)
         {
-            IsExhaustive = true,
             Horizon = FormattableString.Invariant($"{hours}h"),
             Tick = hours < 24 ? "30s" : "6m",
         };
