@@ -6,7 +6,6 @@ using ScenarioGrid.Import.Governance;
 using ScenarioGrid.Import.Pools;
 using ScenarioGrid.Import.Results;
 using ScenarioGrid.Models;
-using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Systems;
 
 namespace ScenarioGrid.Cli.Tests.WorkedCases;
@@ -119,7 +118,7 @@ internal sealed class ShippedCampaigns : IDisposable
         var system = CoupledSystem.Create(members, new Dictionary<string, string>(), errors);
         var text = system is null
             ? null
-            : SystemCampaign.Create(system, BuiltInComponents.Catalog, new StarterQuestion(), null, errors);
+            : SystemCampaign.Create(system, BuiltInComponents.Catalog, new SystemQuestion(), errors)?.Text;
         Assert.True(text is not null, string.Join('\n', errors));
         return LoadText(text);
     }
