@@ -29,7 +29,7 @@ public sealed class CoupledSystem
         Lenders = [.. Members.Where(m => m.Book is not null).Select(m => new SystemLender(m, Assets, bridged))];
         Exchanges = [.. Members.Where(m => m.IsExchange).Select(m => new SystemExchange(m, Assets))];
         Protocols = [.. Lenders, .. Exchanges];
-        Markets = [.. Protocols.SelectMany(protocol => protocol.Slots).Select(slot => slot.Market).Distinct()];
+        Markets = [.. Protocols.SelectMany(protocol => protocol.Markets).Distinct()];
     }
 
     /// <summary>The names of the prices that move.</summary>
@@ -47,6 +47,9 @@ public sealed class CoupledSystem
     internal IReadOnlyList<SystemExchange> Exchanges { get; }
 
     internal IReadOnlyList<SystemProtocol> Protocols { get; }
+
+    /// <summary>True if any protocol gives credit against a token.</summary>
+    internal bool Lends => Protocols.Any(protocol => protocol.Markets.Any(protocol.LendsAgainst));
 
     internal IReadOnlyList<string> Chains { get; }
 

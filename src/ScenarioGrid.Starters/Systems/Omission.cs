@@ -20,7 +20,10 @@ internal sealed record Omission(SystemMember Member, string Reason, string Remed
     /// <summary>Returns the omission of a member that fits into no system, or null.</summary>
     public static Omission? CheckRole(SystemMember member) => member switch
     {
-        { Book: not null } or { IsExchange: true, Markets: not null } or { Venues.Count: > 0 } => null,
+        { TakesTokens: true, Markets: null } => new(
+            member, "takes a token as margin", "Push it with a file of markets, and name that token with --asset."),
+        { Book: not null } or { Venues.Count: > 0 } => null,
+        { IsExchange: true, Markets: not null, TakesTokens: false } => null,
         { IsFund: true, HoldsToken: false } => null,
         { IsBridge: true } when member.HasSlot("stake") =>
             new(member, "can be robbed only by an attack on the validators of its source chain", ByHand),
@@ -67,7 +70,7 @@ internal sealed record Omission(SystemMember Member, string Reason, string Remed
         var isUsed = member switch
         {
             { IsFund: true } => !member.HoldsToken || market != BookAsset.DollarFactor,
-            { IsBridge: true } => users.OfType<SystemLender>().Any(),
+            { IsBridge: true } => users.Exists(user => user.LendsAgainst(market)),
             { IsSurface: true } => users.OfType<SystemExchange>().Any(exchange => exchange.HasOptions)
                 && system.FindSurface(market) == member,
             _ => users.Exists(user => system.FindBridge(market) is not null || member.Serves(user.Member.Site)),

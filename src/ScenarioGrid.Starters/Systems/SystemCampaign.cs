@@ -79,13 +79,13 @@ public sealed record SystemCampaign(string Text, IReadOnlyList<string> Notes)
 
     /// <summary>Returns an entry for the unknown oracle of each large collateral.</summary>
     private static IEnumerable<MissingFact> AskForOracles(SystemWiring wiring) => wiring.Factors
-        .Where(factor => wiring.System.Lenders.Any(lender => lender.NeedsOracle(factor, wiring.Factors)))
+        .Where(factor => wiring.System.Protocols.Any(protocol => protocol.NeedsOracle(factor, wiring.Factors)))
         .Select(factor => MissingOptions.AskForOracle(factor.Name));
 
     /// <summary>Creates the writer, with a horizon that covers the price moves and the longest crisis.</summary>
     private static CampaignWriter CreateWriter(CoupledSystem system, SystemQuestion question, double crisesEnd)
     {
-        var lends = system.Lenders.Count > 0;
+        var lends = system.Lends;
         var hours = Math.Max(lends ? 24 : 3, Math.Ceiling(crisesEnd / Hour));
         const string Question = "What does each protocol lose in each crisis, while all share markets and venues?";
         const string Policy = "Borrowers are assumed not to defend their positions, unless a snapshot sets that.";

@@ -38,7 +38,7 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
     /// <summary>Adds all cases. Those of the user's crises come last, and are never left out.</summary>
     public void Add(SystemCrisis[] crises)
     {
-        if (System.Lenders.Count > 0)
+        if (System.Lends)
         {
             AddLenderCases();
         }
@@ -123,8 +123,9 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
         AddStressCases();
     }
 
-    private bool IsLent(StarterShock shock) => System.Lenders.Any(
-        lender => lender.Restrict(wiring.Factors).Any(factor => factor.Name == shock.Factor.Name));
+    private bool IsLent(StarterShock shock) => System.Protocols.Any(p => p.LendsAgainst(shock.Factor.Name))
+        || System.Lenders.Any(
+            lender => lender.Restrict(wiring.Factors).Any(factor => factor.Name == shock.Factor.Name));
 
     /// <summary>Adds the changes of behaviour under which every named case must hold too.</summary>
     private void AddStressCases()
@@ -133,6 +134,11 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
         {
             writer.StressCases.Add("# The thief withdraws locked assets, which leaves less backing than a sale does.");
             writer.StressCases.Add($"- {FlowMap(thefts.Select(theft => $"{theft.Sale}.severity: 0"))}");
+        }
+
+        if (System.Lenders.Count == 0)
+        {
+            return;
         }
 
         var draws = System.Lenders.Select(lender => $"{lender.Member.Name}.largestBorrowerDraw: 100 %");

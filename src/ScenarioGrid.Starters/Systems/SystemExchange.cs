@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Kernel.Margin;
 using ScenarioGrid.Kernel.Options;
 using ScenarioGrid.Kernel.Positions;
+using ScenarioGrid.Starters.Lending;
 using ScenarioGrid.Starters.Options;
 using ScenarioGrid.Starters.Perpetuals;
 using static ScenarioGrid.Engine.Yaml.YamlText;
@@ -15,11 +16,15 @@ internal sealed partial class SystemExchange : SystemProtocol
 {
     private readonly ExchangeFactor[] _factors;
 
+    /// <summary>The market of the token that it takes as margin, if there is one.</summary>
+    private readonly string[] _collateral;
+
     public SystemExchange(SystemMember member, SystemAssets assets)
         : base(member)
     {
         _factors = ListFactors(member);
         Slots = Array.ConvertAll(_factors, factor => (factor.Name, assets.GetMarket(GetSymbol(factor))));
+        _collateral = member.TakesTokens ? [assets.GetMarket(member.Asset!)] : [];
         Value = _factors.Sum(factor => factor.Interest.Total);
     }
 
@@ -28,17 +33,25 @@ internal sealed partial class SystemExchange : SystemProtocol
 
     /// <summary>Its markets as assets. One whose price its snapshot does not show is an index that starts at 1.
     /// </summary>
-    public IEnumerable<AssetExposure> Positions => _factors.Zip(Slots, (factor, slot) =>
-        SystemAssets.Describe(slot.Market, factor.Price, factor.Interest.Total));
+    public IEnumerable<AssetExposure> Positions => _factors
+        .Zip(Slots, (factor, slot) => SystemAssets.Describe(slot.Market, factor.Price, factor.Interest.Total))
+        .Concat(_collateral.Select(market => SystemAssets.Describe(market, price: 1, value: 0)));
+
+    /// <inheritdoc/>
+    public override IEnumerable<string> Markets => base.Markets.Union(_collateral);
 
     /// <summary>Returns the symbols of the tokens whose prices an exchange needs.</summary>
-    public static IEnumerable<string> ListSymbols(SystemMember member) => ListFactors(member).Select(GetSymbol);
+    public static IEnumerable<string> ListSymbols(SystemMember member) =>
+        ListFactors(member).Select(GetSymbol).Concat(member.TakesTokens ? [member.Asset!] : []);
 
     public OpenInterest GetInterest(string market) =>
         OpenInterest.Sum(_factors.Where((_, index) => Slots[index].Market == market).Select(factor => factor.Interest));
 
     /// <inheritdoc/>
-    public override double GetValue(string market) => GetInterest(market).Total;
+    public override double GetValue(string market) => LendsAgainst(market) ? Value : GetInterest(market).Total;
+
+    /// <inheritdoc/>
+    public override bool LendsAgainst(string market) => _collateral.Contains(market);
 
     /// <summary>Returns the moves that harm accounts which gain in a crash and in a squeeze of all markets.</summary>
     /// <returns>For each case, the move of each market as a share of its assumed size.</returns>
@@ -63,9 +76,16 @@ internal sealed partial class SystemExchange : SystemProtocol
         var withdrawals = Member.LeavesUnset("withdrawingAccounts")
             && Member.Instance.Kind.Data.OfType<OptionDesk>().Any() ? OptionExchangeStarter.Withdrawals : null;
         var routers = Trades ? Connect("router", hasFactors, market => wiring.GetName("router", market, Member)) : null;
-        writer.Instances.Add(Member.Format(surface, withdrawals, Connect("oracle", hasFactors, GetFeed), routers));
+        var oracles = Connect("oracle", hasFactors, GetFeed);
+        var pledged = _collateral.Select(market => $"\n  collateralOracle: {wiring.GetName("feed", market, Member)}, "
+            + $"collateralRouter: {wiring.GetName("router", market, Member)}");
+        writer.Instances.Add(Member.Format([surface, withdrawals, oracles, routers, .. pledged]));
         AddLimits(writer);
     }
+
+    /// <inheritdoc/>
+    public override bool NeedsOracle(StarterFactor factor, StarterFactor[] factors) =>
+        LendsAgainst(factor.Name) && factor is { StatedOracle: null, IsEther: false, IsBitcoin: false };
 
     private static ExchangeFactor[] ListFactors(SystemMember member)
     {

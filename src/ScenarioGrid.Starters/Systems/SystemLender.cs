@@ -73,9 +73,8 @@ internal sealed class SystemLender : SystemProtocol
     public override double GetValue(string market) =>
         Priced.Where(total => total.Asset.Factor == market).Sum(total => total.Supplied + total.Borrowed);
 
-    /// <summary>Returns true if a factor prices much of its collateral, by an oracle that must not be guessed.
-    /// </summary>
-    public bool NeedsOracle(StarterFactor factor, StarterFactor[] factors)
+    /// <inheritdoc/>
+    public override bool NeedsOracle(StarterFactor factor, StarterFactor[] factors)
     {
         var pledged = Priced.Where(total => total.Asset.Factor == factor.Name)
             .Where(total => Book.IsCollateral(Book.IndexOfAsset(total.Asset.Name))).Sum(total => total.Supplied);

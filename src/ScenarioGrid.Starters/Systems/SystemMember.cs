@@ -44,6 +44,11 @@ public sealed record SystemMember(string Name, string? Chain, InstanceSpec Insta
 
     internal bool IsExchange => Instance.Kind.Family == Family.Margin && (Markets is not null || HasSlot("oracle"));
 
+    /// <summary>True for an exchange whose margin is partly in a token. <see cref="Asset"/> then names that token.
+    /// </summary>
+    internal bool TakesTokens => IsExchange && (GetValue("collateralShare") > 0
+        || Instance.Kind.Data.OfType<MarginBook>().Any(book => book.HasTokenCollateral));
+
     internal bool IsSurface => Instance.Kind.Name == "volatility-surface";
 
     internal bool IsFund => Instance.Kind.Name == "insurance-fund";

@@ -1,3 +1,4 @@
+using ScenarioGrid.Starters.Lending;
 using static ScenarioGrid.Engine.Yaml.YamlText;
 
 namespace ScenarioGrid.Starters.Systems;
@@ -20,10 +21,20 @@ internal abstract class SystemProtocol(SystemMember member)
     /// <summary>True if it closes positions at venues.</summary>
     public bool Trades => member.HasFactors || member.HasSlot("router");
 
-    public bool Uses(string market) => Array.Exists(Slots, slot => slot.Market == market);
+    /// <summary>The markets whose prices it needs.</summary>
+    public virtual IEnumerable<string> Markets => Slots.Select(slot => slot.Market);
+
+    public bool Uses(string market) => Markets.Contains(market);
+
+    /// <summary>Returns true if it gives credit by the oracle that its site has for a market.</summary>
+    public virtual bool LendsAgainst(string market) => Uses(market);
 
     /// <summary>Returns the value of the positions that follow a market, in dollars.</summary>
     public abstract double GetValue(string market);
+
+    /// <summary>Returns true if a factor prices much of its collateral, by an oracle that must not be guessed.
+    /// </summary>
+    public abstract bool NeedsOracle(StarterFactor factor, StarterFactor[] factors);
 
     /// <summary>Adds its instances, its limits and the facts that it lacks.</summary>
     public abstract void AddTo(CampaignWriter writer, SystemWiring wiring);

@@ -50,7 +50,7 @@ internal sealed class SystemTheft(SystemMember bridge, SystemWiring wiring)
     private string Router => $"router-{Token.Prefix}";
 
     private string LenderNames =>
-        string.Join(", ", wiring.System.Lenders.Where(l => l.Uses(Token.Name)).Select(lender => lender.Member.Name));
+        string.Join(", ", wiring.System.Protocols.Where(p => p.LendsAgainst(Token.Name)).Select(p => p.Member.Name));
 
     private string Owner => $"{Bridge.Name}-owner";
 

@@ -110,8 +110,8 @@ internal sealed class SystemWiring(CoupledSystem system, StarterFactor[] factors
 
     private bool IsSold(StarterFactor factor, string site) => GetSellers(factor, site).Any();
 
-    private IEnumerable<SystemLender> GetLenders(StarterFactor factor, string site) =>
-        GetSellers(factor, site).OfType<SystemLender>();
+    private IEnumerable<SystemProtocol> GetLenders(StarterFactor factor, string site) =>
+        GetSellers(factor, site).Where(protocol => protocol.LendsAgainst(factor.Name));
 
     private bool StatesDepth(StarterFactor factor, string site) =>
         system.FindHoldings(factor.Name, site) is [{ Asset.DepthAt2Percent: not null }, ..];

@@ -83,6 +83,28 @@ public sealed class EcosystemTests(SystemTests.Silos silos) : IClassFixture<Syst
     }
 
     [Fact]
+    public async Task A_thief_can_pledge_the_token_that_an_exchange_takes_as_margin()
+    {
+        await _system.AddBridgeAsync("kelp");
+        using var folder = new TempFolder();
+        var file = Path.Combine(folder.Path, "perps.yaml");
+        await File.WriteAllTextAsync(
+            Path.Combine(folder.Path, "m.csv"), "market,tierStart,initialMargin,maintenanceMargin\nETH,0,0.04,0.02");
+        await File.WriteAllTextAsync(Path.Combine(folder.Path, "p.csv"), """
+            account,market,size,entryPrice,markPrice,accountValue,tokenCollateral
+            a,ETH,1000,2000,2000,400000,200000
+            b,ETH,-1000,2000,2000,400000,0
+            """);
+        await File.WriteAllTextAsync(file, "{kind: perpetual-margin, positions: {file: p.csv, assets: m.csv}}");
+        await _system.PushFileAsync("perps", file, "ethereum", "rsETH");
+
+        var campaign = await BindAsync();
+
+        Assert.Equal("rseth", Follow(campaign, "perps", "collateralOracle", "market"));
+        Assert.Equal(["perps"], GetSlot(campaign, "kelp-theft", "lenders"));
+    }
+
+    [Fact]
     public async Task An_exchange_of_options_uses_a_registered_surface()
     {
         await _system.PushAsync("options", _system.Describe("kind: portfolio-margin", null, "ETH"));
