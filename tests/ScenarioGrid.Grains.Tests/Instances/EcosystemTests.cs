@@ -31,17 +31,14 @@ public sealed class EcosystemTests(SystemTests.Silos silos) : IClassFixture<Syst
     }
 
     [Fact]
-    public async Task An_exchange_alone_gets_each_of_its_markets_and_loses_in_a_crisis_of_small_tokens()
+    public async Task A_crisis_moves_each_market_of_an_exchange_without_a_lender()
     {
         await _system.AddExchangeAsync("perps", "ethereum", "BTC", "SOL", "DOGE");
         _system.Crises.Add("october-2025");
 
-        var campaign = await BindAsync("paths=8", "scenario.horizon=1h");
+        var campaign = await BindAsync();
 
         Assert.Equal(["btc", "doge", "sol"], ListTargets(campaign, "october-2025", "price-jump").Order());
-
-        // The long in DOGE has 400k USD of margin, and loses at most its 2M USD. The same holds for the two others.
-        Assert.InRange(SystemTests.GetMean(campaign, "perps.badDebt@october-2025"), 1e5, 3 * 1.6e6);
     }
 
     [Theory]

@@ -494,7 +494,7 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     private Task<Campaign> BindBaseAsync(string? text, params string[] overrides) =>
         _system.BindAsync(text, ["paths=16", "uncertainties={}", "assumptions={}", .. overrides]);
 
-    internal static double GetMean(Campaign campaign, string measure)
+    private static double GetMean(Campaign campaign, string measure)
     {
         var result = CellRunner.Run(new ScenarioPlan(campaign), [0]).Single();
         var statistics = campaign.Statistics.ToList();
