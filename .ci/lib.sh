@@ -26,6 +26,8 @@ unset SCENARIOGRID_LONG_TESTS
 tuning=(DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
   SCENARIOGRID_MAP=0)
 export "${tuning[@]}"
+# No check may depend on what an earlier one has simulated.
+export SCENARIOGRID_REUSE=0
 # Tests on market data that the repository may not contain are skipped unless SCENARIOGRID_DATA names its folder.
 if [ -z "${SCENARIOGRID_DATA:-}" ] && [ -d ../shared/data ]; then
   SCENARIOGRID_DATA=$(cd ../shared/data && pwd)

@@ -10,6 +10,7 @@ if (($# < 3)); then
   exit 2
 fi
 
+export SCENARIOGRID_REUSE=0
 before=$1
 after=$2
 shift 2

@@ -133,6 +133,7 @@ class Build:
         self.environment = os.environ | {
             "XDG_CACHE_HOME": str(home / "cache"),
             "PYTHONPATH": str(checkout / "python"),
+            "SCENARIOGRID_REUSE": "0",
             "SCENARIOGRID_TOOL": str(self.tool),
         }
         if not self.tool.exists():

@@ -16,6 +16,7 @@ from scenariogrid._tool import find_command
 
 FILE = Path(__file__).with_name("campaign.yaml")
 PACKAGE = Path(__file__).parent.parent
+os.environ["SCENARIOGRID_REUSE"] = "0"
 
 
 @pytest.fixture(scope="module")

@@ -84,7 +84,10 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
         }
 
         var state = folder.Digest.Decision.GetState(outcome.Evidence);
-        var runner = new LocalCaseRunner(folder.Campaign, options) { Rate = folder.Manifest.GetSweepRate() };
+        var runner = new LocalCaseRunner(folder.Campaign, options)
+        {
+            Rate = folder.Manifest.GetSweepRate(), Store = UserCache.OpenSimulations(),
+        };
         var map = await Task.Run(() => StressMapper.Compute(state, runner), options.CancellationToken);
         foreach (var message in map is null ? [] : RunWriter.WriteMap(folder, outcome with { Map = map }))
         {
@@ -102,11 +105,14 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     {
         DecisionEvidence Gather()
         {
+            var shared = UserCache.OpenSimulations();
             var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop))
             {
-                CountPathTicks = run.Work.Add, Rate = run.Manifest.GetSweepRate(),
+                CountPathTicks = run.Work.Add,
+                Rate = run.Manifest.GetSweepRate(),
+                Store = run.HasLock ? shared.WithRun(run.FullPath) : shared,
             };
-            using var cases = new StoredCaseRunner(run, runner);
+            var cases = new FolderCaseRunner(run, runner);
             return run.Digest.Decision.GatherEvidence(cases, cell => run.Find(cell)!, forReport: true, stop);
         }
 

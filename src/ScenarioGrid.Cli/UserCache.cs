@@ -1,10 +1,20 @@
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Reuse;
 
 namespace ScenarioGrid.Cli;
 
 /// <summary>The user's folder for files that only save work, and that may be deleted at any moment.</summary>
 internal static class UserCache
 {
+    /// <summary>The environment variable whose value 0 keeps runs from sharing simulated paths.</summary>
+    public const string ReuseVariable = "SCENARIOGRID_REUSE";
+
+    /// <summary>Opens the paths that the user's runs have simulated.</summary>
+    public static SimulationStore OpenSimulations() =>
+        Environment.GetEnvironmentVariable(ReuseVariable) != "0" && Open("simulations") is { } folder
+            ? new SimulationStore(folder)
+            : SimulationStore.None;
+
     /// <summary>Returns the path of the folder for one purpose.</summary>
     public static string GetPath(string purpose)
     {

@@ -138,7 +138,7 @@ public static partial class RunLayout
     /// <summary>Matches the path of a part, a journal or a table of input data.</summary>
     [GeneratedRegex(
         @"^((cells|revised|series|feedback|paths|stress_cases)/part-\d+\.parquet|journal/shard-\d+\.journal"
-        + "|tables/[0-9a-f]{64})$")]
+        + @"|tables/[0-9a-f]{64}|[0-9a-f]{16}-[0-9a-f]{16}\.values)$")]
     private static partial Regex NumberedFile();
 
     /// <summary>Matches what <see cref="AtomicFile"/> appends to the name of a file while it writes.</summary>

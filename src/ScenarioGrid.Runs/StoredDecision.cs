@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reuse;
 
 namespace ScenarioGrid.Runs;
 
@@ -39,7 +40,7 @@ public static class StoredDecision
         if (folder.HasLock)
         {
             GetFile(folder).Write(evidence);
-            StoredCaseRunner.Delete(folder);
+            SimulationStore.ClearRun(folder.FullPath);
         }
     }
 

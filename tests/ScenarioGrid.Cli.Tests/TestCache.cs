@@ -6,6 +6,9 @@ namespace ScenarioGrid.Cli.Tests;
 internal static class TestCache
 {
     [ModuleInitializer]
-    public static void Redirect() =>
+    public static void Redirect()
+    {
         Environment.SetEnvironmentVariable("XDG_CACHE_HOME", Path.Combine(AppContext.BaseDirectory, "cache"));
+        Environment.SetEnvironmentVariable(UserCache.ReuseVariable, "0");
+    }
 }

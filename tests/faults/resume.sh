@@ -2,6 +2,7 @@
 # Checks that a run that is killed with SIGKILL and resumed writes the same bytes as an uninterrupted run.
 # usage: tests/faults/resume.sh [TOPIC/EXAMPLE]
 set -euo pipefail
+export SCENARIOGRID_REUSE=0
 cd "$(dirname "$0")/../.."
 work=$(mktemp -d)
 child=

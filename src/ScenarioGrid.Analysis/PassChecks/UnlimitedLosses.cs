@@ -42,8 +42,7 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
     private readonly Campaign _campaign = inspector.Campaign.WithAllMeasures();
 
     /// <summary>Returns true for a theft or bad debt, as opposed to a running cost or a part of another loss.</summary>
-    public static bool NeedsLimit(MeasureSpec measure) =>
-        measure is { IsSum: false, Slot: null, Port: { IsLoss: true, IsRunningLoss: false } };
+    public static bool NeedsLimit(MeasureSpec measure) => measure.IsMainLoss;
 
     /// <summary>Returns true if the stored base case of a cell shows such a loss. Nothing is simulated.</summary>
     public static bool AreInSweep(Campaign campaign, EvaluatedCell cell, CellResult result)

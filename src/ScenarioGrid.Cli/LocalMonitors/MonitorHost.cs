@@ -38,7 +38,8 @@ internal sealed class MonitorHost(string stateFolder, string runs, ComponentCata
     {
         using var folder = await LockAsync(stop);
         var options = readOptions();
-        _silo = Task.Run(() => FolderSilo.StartAsync(folder, catalog, options), CancellationToken.None);
+        var store = UserCache.OpenSimulations();
+        _silo = Task.Run(() => FolderSilo.StartAsync(folder, catalog, options, store), CancellationToken.None);
         await using var silo = await _silo;
         report($"The monitors in {stateFolder} are running.");
         await WarnOfMissingConnectionsAsync(silo, options);

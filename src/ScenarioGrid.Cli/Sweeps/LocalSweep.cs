@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Runs;
@@ -15,6 +16,12 @@ internal sealed class LocalSweep(RunFolder run, int workers, Action<RunProgress>
 {
     private readonly Stopwatch _clock = Stopwatch.StartNew();
 
+    /// <summary>The plan of the sweep.</summary>
+    public ScenarioPlan Plan => field ??= new ScenarioPlan(run.Campaign, run.Manifest.BlockPaths);
+
+    /// <summary>The paths that the user's runs have simulated.</summary>
+    public SimulationStore Store { get; } = UserCache.OpenSimulations();
+
     public long DisputedCells => run.Manifest.DisputedCells;
 
     public async Task<bool> RunAsync(CancellationToken stop)
@@ -22,10 +29,9 @@ internal sealed class LocalSweep(RunFolder run, int workers, Action<RunProgress>
         run.Work.Begin(WorkMeter.Sweep);
         var paths = new PathTable(run, earlier);
         ICellSource cells = SingleThreadCellSource.IsSuitable(run.Campaign, run.Grid.Count)
-            ? new SingleThreadCellSource(paths, run.Work)
-            : new EmbeddedCellSource(run, workers, paths);
-        var plan = new ScenarioPlan(run.Campaign, run.Manifest.BlockPaths);
-        await cells.RunAsync(plan, run.Read(), run.Add, progress, stop);
+            ? new SingleThreadCellSource(paths, run.Work) { Store = Store }
+            : new EmbeddedCellSource(run, workers, paths) { Store = Store.WithRun(run.FullPath) };
+        await cells.RunAsync(Plan, run.Read(), run.Add, progress, stop);
         return run.Count == run.Grid.Count;
     }
 

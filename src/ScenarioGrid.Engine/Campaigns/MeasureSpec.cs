@@ -67,6 +67,9 @@ public sealed record MeasureSpec(string Name, int Instance, PortInfo Port)
     /// <summary>True for a sum, which has no lane of its own. An exact figure counts as a sum.</summary>
     public bool IsSum => Terms.Count + PricedParameters.Count + FigureTerms.Count > 0;
 
+    /// <summary>True for a theft or bad debt, as opposed to a running cost or a part of another loss.</summary>
+    public bool IsMainLoss => this is { IsSum: false, Slot: null, Port: { IsLoss: true, IsRunningLoss: false } };
+
     /// <summary>True for an exact figure, and for a sum of figures without a simulated term.</summary>
     public bool IsExact => FigureTerms.Count > 0 && Terms.Count == 0;
 

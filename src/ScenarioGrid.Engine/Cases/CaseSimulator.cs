@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Engine.TimeSteps;
@@ -22,15 +23,17 @@ public static class CaseSimulator
     /// <param name="campaign">The campaign.</param>
     /// <param name="request">The case.</param>
     /// <param name="blockPaths">The block size of the sweep. A case never has larger blocks than by default.</param>
+    /// <param name="store">The store of time grids, or null.</param>
     public static ScenarioPlan CreatePlan(
-        Campaign campaign, CaseRequest request, int blockPaths = ScenarioPlan.DefaultBlockPaths)
+        Campaign campaign, CaseRequest request, int blockPaths = ScenarioPlan.DefaultBlockPaths,
+        SimulationStore? store = null)
     {
+        var single = CreateCampaign(campaign, request, store ?? SimulationStore.None, out var probed);
         if (request.Block is { } block)
         {
-            return CreateBlockPlan(CreateCampaign(campaign, request), block);
+            return CreateBlockPlan(single, block);
         }
 
-        var single = CreateCampaign(campaign, request, out var probed);
         var measured = request.OmitsEstimates ? CampaignMeasures.SelectLimited(single) : single;
         return new(measured, ChooseBlockPaths(request, Math.Min(blockPaths, ScenarioPlan.DefaultBlockPaths)))
         {
@@ -42,6 +45,9 @@ public static class CaseSimulator
             OmitsEstimates = request.OmitsEstimates,
             Probed = probed,
             LaterMoves = request.Continuation is { IsControl: false } later ? later.Moves : null,
+            LossHorizon = request is { MeasuresPeaks: true, Continuation: not null }
+                ? new WorstHorizon(single.Grid.IndexAt(campaign.Grid.Horizon) - 1, High: 0)
+                : null,
         };
     }
 
@@ -54,7 +60,7 @@ public static class CaseSimulator
     /// </remarks>
     /// <exception cref="ArgumentException">An override names no input of the campaign.</exception>
     public static Campaign CreateCampaign(Campaign campaign, CaseRequest request) =>
-        CreateCampaign(campaign, request, out _);
+        CreateCampaign(campaign, request, SimulationStore.None, out _);
 
     /// <summary>Returns the result of <see cref="Run"/>, given the values of all paths.</summary>
     /// <param name="campaign">The campaign.</param>
@@ -93,7 +99,8 @@ public static class CaseSimulator
         return blocks * DivisionPolicy.OverheadPaths <= repeatedPaths ? aligned : blockPaths;
     }
 
-    private static Campaign CreateCampaign(Campaign campaign, CaseRequest request, out ProbedInstances? probed)
+    private static Campaign CreateCampaign(
+        Campaign campaign, CaseRequest request, SimulationStore store, out ProbedInstances? probed)
     {
         var overridden = request.Overrides.ToLookup(input => input.Key, input => input.Value, StringComparer.Ordinal);
         double Override(Axis axis, double value) => overridden[axis.Name].LastOrDefault(value);
@@ -122,11 +129,11 @@ public static class CaseSimulator
             var ownCase = request is { HasOwnTimeGrid: true, Isolated: null }
                 ? new ProbedCase(settings, request.Paths)
                 : null;
-            changed = GridScheduler.Reschedule(changed, ownCase, out probed) ?? changed;
+            changed = StoredGrids.Reschedule(changed, ownCase, store, out probed);
         }
 
         changed = WorstValues.Apply(changed, request, axes, settings);
-        return (request.Continuation?.ApplyTo(changed) ?? changed) with
+        return (request.Continuation?.ApplyTo(changed, store) ?? changed) with
         {
             Sweep = new Sweep(axes, design, Points: 1) { ExtraCells = [settings], Only = [1] },
             Current = null,

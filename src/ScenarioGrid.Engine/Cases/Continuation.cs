@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.TimeSteps;
 
@@ -104,15 +105,15 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     }
 
     /// <summary>Returns the campaign with the new horizon.</summary>
-    internal Campaign ApplyTo(Campaign campaign) => campaign with
+    internal Campaign ApplyTo(Campaign campaign, SimulationStore store) => campaign with
     {
-        Grid = ExtendGrid(campaign),
+        Grid = ExtendGrid(campaign, store),
         CalmFrom = IsControl ? 0 : Math.Max(campaign.Grid.Horizon, EndOfConditions),
         OmitsStress = IsControl,
         Measures = [.. campaign.Measures.Select(OmitTerms)],
     };
 
-    private TimeGrid ExtendGrid(Campaign campaign)
+    private TimeGrid ExtendGrid(Campaign campaign, SimulationStore store)
     {
         var grid = campaign.Grid;
         var ownTicks = (int)Math.Round(grid.Horizon / grid.BaseTick);
@@ -122,8 +123,7 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
         var detailed = TimeGrid.Uniform(grid.BaseTick, detailedTicks);
         if (HasUnfinishedStress && detailedTicks > ownTicks)
         {
-            var scheduler = new GridScheduler(campaign with { Grid = detailed });
-            detailed = scheduler.Schedule(grid.BaseTick, campaign.StressTick)?.Grid ?? detailed;
+            detailed = StoredGrids.Refine(campaign with { Grid = detailed }, store);
         }
 
         var closingTicks = Math.Min(allTicks - detailedTicks, ClosingTicks);

@@ -22,18 +22,9 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
     protected Campaign Campaign => campaign;
 
     /// <inheritdoc/>
-    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
-
-    /// <inheritdoc/>
-    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
     {
         var results = new CellResult[requests.Count];
-        void Complete(int position, CellResult result)
-        {
-            results[position] = result;
-            report(position, result);
-        }
-
         DividedCase[] cases = [.. requests.Select(request => new DividedCase(campaign, request))];
         var tasks = ListTasks(cases);
         Simulate(tasks.ConvertAll(task => task.Request), (index, result) =>
@@ -41,13 +32,13 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
             var (position, range, _) = tasks[index];
             if ((range is null ? result : cases[position].Add(range.Value, result)) is { } whole)
             {
-                Complete(position, whole);
+                results[position] = whole;
             }
         });
 
         // The fault that is found first depends on the size of a block, so the whole case must name it.
         var failed = Enumerable.Range(0, cases.Length).Where(position => cases[position].HasFailed).ToList();
-        Simulate(failed.ConvertAll(position => requests[position]), (index, result) => Complete(failed[index], result));
+        Simulate(failed.ConvertAll(position => requests[position]), (index, result) => results[failed[index]] = result);
         return results;
     }
 

@@ -15,20 +15,6 @@ public interface ICaseRunner
     /// <exception cref="QuarantinedCaseException">A case has crashed or stalled the workers of a cluster.</exception>
     IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests);
 
-    /// <summary>Simulates the cases, and also reports each result as early as the runner can.</summary>
-    /// <param name="requests">The cases.</param>
-    /// <param name="report">Receives the position and the result of each case once, on any thread.</param>
-    IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
-    {
-        var results = Run(requests);
-        foreach (var (index, result) in results.Index())
-        {
-            report(index, result);
-        }
-
-        return results;
-    }
-
     /// <summary>Returns the values that the sweep has kept of the cases of a cell. They only save time.</summary>
     IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => [];
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -13,6 +14,9 @@ public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) 
 {
     /// <summary>Receives the path-ticks of each finished task, on any thread. It may be null.</summary>
     public Action<long>? CountPathTicks { get; init; }
+
+    /// <inheritdoc cref="CellRunner.Store"/>
+    public SimulationStore Store { get; init; } = SimulationStore.None;
 
     /// <summary>The largest number of paths that are stepped together.</summary>
     public int BlockPaths { get; init; } = ScenarioPlan.DefaultBlockPaths;
@@ -32,8 +36,8 @@ public sealed class LocalCaseRunner(Campaign campaign, ParallelOptions options) 
         Parallel.ForEach(inOrder, bounded, index =>
         {
             var start = Stopwatch.GetTimestamp();
-            var plan = CaseSimulator.CreatePlan(Campaign, tasks[index], BlockPaths);
-            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]);
+            var plan = CaseSimulator.CreatePlan(Campaign, tasks[index], BlockPaths, Store);
+            var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0]) { Store = Store };
             var result = runner.RunToEnd(options.CancellationToken)[0];
             Rate.Add(Stopwatch.GetElapsedTime(start).TotalSeconds, runner.PathTicks);
             CountPathTicks?.Invoke(runner.PathTicks);

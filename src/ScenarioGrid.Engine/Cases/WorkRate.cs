@@ -19,12 +19,12 @@ public sealed class WorkRate
         }
     }
 
-    /// <summary>Adds the duration and the work of a task.</summary>
+    /// <summary>Adds the duration and the work of a task. One that has simulated nothing does not count.</summary>
     public void Add(double seconds, long pathTicks)
     {
         lock (_lock)
         {
-            _seconds += seconds;
+            _seconds += pathTicks > 0 ? seconds : 0;
             _pathTicks += pathTicks;
         }
     }

@@ -18,7 +18,10 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     private readonly Dictionary<MeasureSpec, double> _amounts = new(ReferenceEqualityComparer.Instance);
     private Instance[]? _instances;
 
-    private Instance[] Instances => _instances ??= Start(plan.Campaign, settings);
+    /// <summary>The stored amounts of the case, or null to compute them.</summary>
+    internal StoredFacts? Facts { get; set; }
+
+    private Instance[] Instances => _instances ??= Facts?.Start() ?? Start(plan.Campaign, settings);
 
     /// <summary>Returns true if the test of a limit allows for a path that loses the whole exposure.</summary>
     public static bool AppliesTo(Campaign campaign, LimitSpec limit) =>
@@ -82,7 +85,7 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     internal WorstPath GetWorstPath(int measure, int sign)
     {
         var campaign = plan.Campaign;
-        var extreme = plan.GetFixedAmount(campaign.Measures[measure], settings);
+        var extreme = plan.GetFixedAmount(campaign.Measures[measure], settings, Facts);
         var increment = 0.0;
         var isComplete = true;
         foreach (var (term, factor) in GetTerms(campaign, measure))
@@ -117,11 +120,12 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
             ? sum.Terms.Select(term => campaign.Measures[term]).Zip(sum.Factors).Where(term => term.Second != 0)
             : [(campaign.Measures[measure], 1)];
 
-    private static Instance[] Start(Campaign campaign, double[] settings)
+    /// <summary>Starts the instances of a case on one vector of paths.</summary>
+    internal static Instance[] Start(Campaign campaign, double[] settings)
     {
         var small = new ScenarioPlan(campaign, Vec.MaxWidth);
         var instances = ScenarioFactory.CreateInstances(small);
-        ScenarioFactory.StartBlock(small, settings, instances, blockIndex: 0, last: null);
+        ScenarioFactory.StartBlock(small, settings, instances, blockIndex: 0, last: null, Vec.MaxWidth);
         return instances;
     }
 
@@ -136,8 +140,11 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         if (!_amounts.TryGetValue(measure, out var amount))
         {
             var (instance, item) = plan.WiringVariants.ResolveMeasure(measure, settings);
-            var lane = Instances[instance].Port(measure.Port.Name)[item];
-            amount = FindAmount(instance, lane, [instance]) ?? double.PositiveInfinity;
+            var port = measure.Port.Name;
+            double Find() =>
+                FindAmount(instance, Instances[instance].Port(port)[item], [instance]) ?? double.PositiveInfinity;
+
+            amount = Facts?.GetOrAdd((instance, port, item), Find) ?? Find();
             _amounts.Add(measure, amount);
         }
 

@@ -13,7 +13,10 @@ public sealed class CaseFigures(ScenarioPlan plan, double[] settings, StressedSt
     private const double Unbounded = 1e30;
 
     /// <summary>The figures and routes of all instances.</summary>
-    public ExactAnalysis Analysis { get; } = new(plan, settings, stress);
+    public ExactAnalysis Analysis => field ??= new(plan, settings, stress);
+
+    /// <summary>The stored figures of the case, or null to compute them.</summary>
+    internal StoredFacts? Facts { get; init; }
 
     /// <summary>True if the case meets the constraints between parameters. Otherwise it has no figures.</summary>
     public bool IsValid => !plan.Campaign.Instances
@@ -23,6 +26,11 @@ public sealed class CaseFigures(ScenarioPlan plan, double[] settings, StressedSt
     /// <remarks>It is that of the slot's occupant or of the substitute, if there is one.</remarks>
     public double? GetValue(FigureTerm term)
     {
+        if (Facts is not null)
+        {
+            return Facts.GetFigure(term);
+        }
+
         var value = Analysis.FindFigure(GetOwner(term), term.Figure)?.Compute();
         return value is double.NaN ? null : value;
     }

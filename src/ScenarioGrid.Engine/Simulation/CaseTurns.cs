@@ -11,6 +11,7 @@ internal sealed class CaseTurns
     private readonly double[] _settings;
     private readonly double[][] _values;
     private readonly int _casePaths;
+    private readonly int _firstBuffered;
     private readonly ScenarioBlock[] _blocks;
     private int _firstPath;
     private int _turn;
@@ -21,27 +22,27 @@ internal sealed class CaseTurns
     /// <param name="sequence">The cell, which is at the case to simulate.</param>
     /// <param name="instances">The instances to bind.</param>
     /// <param name="blockIndex">The index of the block.</param>
-    /// <param name="values">Receives the values of each measure.</param>
+    /// <param name="values">The simulated plan, and the buffers that receive its measures.</param>
     public CaseTurns(
-        ScenarioPlan plan, StressCaseSequence sequence, Instance[] instances, int blockIndex, double[][] values)
+        ScenarioPlan plan, StressCaseSequence sequence, Instance[] instances, int blockIndex, CaseValues values)
     {
-        _plan = plan;
+        _plan = values.Plan;
+        _firstBuffered = plan.FirstSimulatedPath;
         _settings = sequence.Settings;
-        _values = values;
+        _values = values.Columns;
         _casePaths = sequence.Paths;
         Paths = plan.GetPaddedPathCount(blockIndex, _casePaths);
-        _blocks = new ScenarioBlock[plan.Campaign.NamedCases.Count];
+        _blocks = new ScenarioBlock[_plan.Campaign.NamedCases.Count];
         var isShared = !Array.Exists(instances, instance => instance.Kind.IsAttack);
         for (var index = 0; index < _blocks.Length; index++)
         {
-            var own = plan.InCase(index);
+            var own = _plan.InCase(index);
             _blocks[index] = index switch
             {
                 0 => Wire(own, instances),
                 _ when isShared => _blocks[0].ShareInstances(own),
-                _ => Wire(own, ScenarioFactory.CreateInstances(plan)),
+                _ => Wire(own, ScenarioFactory.CreateInstances(_plan)),
             };
-            _blocks[index].MeasuresOnlyCriteria = _settings.Length > plan.Cells.Axes.Count || plan.MeasuresOnlyCriteria;
         }
     }
 
@@ -97,16 +98,12 @@ internal sealed class CaseTurns
 
     private void EndTurn()
     {
-        var first = _firstPath - _plan.FirstSimulatedPath;
+        var first = _firstPath - _firstBuffered;
         var count = Math.Min(_plan.BlockPaths, _casePaths - _firstPath);
         _blocks[_turn].ReadPorts(_values, first, count);
         if (_turn + 1 < _blocks.Length)
         {
             BeginTurn(_turn + 1);
-        }
-        else
-        {
-            _plan.ComputeSums(_settings, _values, first, count);
         }
     }
 }

@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -37,8 +38,9 @@ public sealed class CellRunner
     private readonly double[][] _values;
     private readonly List<CellResult> _results = [];
     private StressCaseSequence? _stressCases;
+    private CaseValues? _case;
     private CaseTurns? _block;
-    private IBlockSimulation? _requested;
+    private StoredBlock? _requested;
     private int _blockIndex;
 
     /// <summary>Creates a runner for the given cells.</summary>
@@ -57,6 +59,13 @@ public sealed class CellRunner
         var paths = plan.Campaign.Paths - plan.FirstSimulatedPath;
         _values = [.. Enumerable.Range(0, columns).Select(_ => new double[paths])];
     }
+
+    /// <summary>The store whose paths are not simulated again, and that receives the others.</summary>
+    public SimulationStore Store
+    {
+        get;
+        init => field = SweepReuse.IsWorthStoring(_plan) ? value : SimulationStore.None;
+    } = SimulationStore.None;
 
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
@@ -150,9 +159,7 @@ public sealed class CellRunner
         if (_requested is null)
         {
             Cell = _cells.Dequeue();
-            _requested = request.ScreensMarkets
-                ? new MarketScreening(_plan, _instances)
-                : new RequestedBlock(_plan, request, _instances);
+            _requested = new StoredBlock(_plan, request, _instances, Store);
         }
 
         var simulated = _requested.Advance(pathTicks);
@@ -171,15 +178,16 @@ public sealed class CellRunner
         {
             Cell = _cells.Dequeue();
             _stressCases = new StressCaseSequence(_plan, Cell, _values, _pathCache);
-            _blockIndex = _stressCases.FirstBlock - 1;
         }
 
         if (_block is null)
         {
+            _case = new CaseValues(_plan, _stressCases!, _values, Store);
+            _blockIndex = _stressCases!.FirstBlock - 1;
             NextBlock();
             if (_block is null)
             {
-                // All paths of this case were already in the cache.
+                // All paths of this case were known.
                 return (long)_plan.BlockPaths * _plan.Campaign.Ticks;
             }
         }
@@ -202,6 +210,7 @@ public sealed class CellRunner
         var next = _blockIndex + 1;
         if (next == _stressCases!.Blocks)
         {
+            _case!.Complete();
             EndCase(_stressCases.Advance());
             return;
         }
@@ -214,7 +223,7 @@ public sealed class CellRunner
         _blockIndex = next;
         if (_block is null || _block.Paths != _plan.GetPaddedPathCount(next, _stressCases.Paths))
         {
-            _block = new CaseTurns(_plan, _stressCases, _instances, next, _values);
+            _block = new CaseTurns(_plan, _stressCases, _instances, next, _case!);
         }
 
         _block.Start(next);
@@ -230,7 +239,6 @@ public sealed class CellRunner
         {
             // The next case may have different parameters, so the instances must be bound again.
             _block = null;
-            _blockIndex = _stressCases!.FirstBlock - 1;
         }
         else
         {
@@ -257,6 +265,7 @@ public sealed class CellRunner
         FinishedPathTicks = PathTicks;
         Cell = -1;
         _block = null;
+        _case = null;
         _requested = null;
         _stressCases = null;
     }

@@ -3,20 +3,18 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Engine.Simulation;
 
-/// <summary>The preparation of the instances of a case in which <see cref="FreeCredit"/> counts.</summary>
+/// <summary>The limits of a case in which <see cref="FreeCredit"/> counts.</summary>
 /// <param name="plan">The plan of the named case.</param>
 /// <param name="settings">The settings of the case.</param>
 internal sealed class CreditSetup(ScenarioPlan plan, double[] settings)
 {
     private IReadOnlyList<InstanceSpec> Wired => field ??= plan.WiringVariants.ResolveSubstitutes(settings);
 
-    /// <summary>Gives each lender and exchange what the campaign accepts.</summary>
-    public void Enable(Instance[] instances)
+    /// <summary>Returns what the campaign accepts of each instance, up to the last lender or exchange.</summary>
+    public CreditScope?[] ListScopes()
     {
-        foreach (var (index, instance) in instances.Index())
-        {
-            FreeCredit.Find(instance.Component)?.Enable(CreateScope(index));
-        }
+        List<bool> owns = [.. Wired.Select(spec => FreeCredit.IsPartOf(spec.Kind.Type))];
+        return [.. owns.Take(owns.LastIndexOf(true) + 1).Select((isOwner, at) => isOwner ? CreateScope(at) : null)];
     }
 
     private CreditScope CreateScope(int owner)

@@ -90,11 +90,27 @@ internal sealed class MeasureAccumulator
         Accumulate(duration);
         if (_worstHorizon is not null && _ticks >= _worstHorizon.FirstTick)
         {
-            Read(_latest);
-            _latest.CopyTo(_worst, 0);
+            KeepWorst(_worstHorizon);
         }
 
         _ticks++;
+    }
+
+    private void KeepWorst(WorstHorizon horizon)
+    {
+        if (_aggregation != Aggregation.Final || _ongoing is not null || _events.Length > 0)
+        {
+            Read(_latest);
+            _latest.CopyTo(_worst, 0);
+            return;
+        }
+
+        var worst = MemoryMarshal.Cast<double, Vec>(_worst.AsSpan());
+        ReadOnlySpan<Vec> now = MemoryMarshal.Cast<double, Vec>(_port.Span);
+        for (var i = 0; i < worst.Length; i++)
+        {
+            worst[i] = Vec.Select(horizon.IsWorse(worst[i], now[i]), worst[i], now[i]);
+        }
     }
 
     private void Accumulate(double duration)

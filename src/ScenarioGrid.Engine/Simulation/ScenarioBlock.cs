@@ -74,12 +74,6 @@ public sealed class ScenarioBlock
     /// <summary>The stepping of the markets on a finer grid, or null if they use the campaign's grid.</summary>
     internal MarketSubsteps? Substeps { get; init; }
 
-    /// <summary>
-    /// True to compute only the measures that objectives and limits use. The others are read as NaN. Set this before
-    /// the first tick of a block.
-    /// </summary>
-    public bool MeasuresOnlyCriteria { get; set; }
-
     internal IReadOnlyList<Instance> Instances => _instances;
 
     /// <summary>The length of the current tick in base ticks.</summary>
@@ -168,7 +162,7 @@ public sealed class ScenarioBlock
     }
 
     /// <summary>
-    /// Sets <see cref="Lane.IsRead"/> for the current block of paths, before its first tick. Only the needed measures
+    /// Sets <see cref="Lane.IsRead"/> for the current block of paths, before its first tick. Only the plan's measures
     /// may then be read.
     /// </summary>
     internal void MarkReadOutputs()
@@ -179,12 +173,9 @@ public sealed class ScenarioBlock
             LaneAt(wire.From).IsRead = true;
         }
 
-        for (var i = 0; i < _measured.Length; i++)
+        foreach (var accumulator in _accumulators)
         {
-            if (IsNeeded(_measured[i]))
-            {
-                _accumulators[i].MarkLanesAsRead();
-            }
+            accumulator.MarkLanesAsRead();
         }
     }
 
@@ -239,7 +230,7 @@ public sealed class ScenarioBlock
 
         if (TicksDone == 0)
         {
-            _accumulating = [.. _accumulators.Where((own, i) => own.NeedsEveryTick && IsNeeded(_measured[i]))];
+            _accumulating = Array.FindAll(_accumulators, own => own.NeedsEveryTick);
         }
 
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
@@ -273,14 +264,7 @@ public sealed class ScenarioBlock
     {
         foreach (var measure in _measured)
         {
-            if (IsNeeded(measure))
-            {
-                Read(measure, values[measure].AsSpan(first, count));
-            }
-            else
-            {
-                values[measure].AsSpan(first, count).Fill(double.NaN);
-            }
+            Read(measure, values[measure].AsSpan(first, count));
         }
     }
 
@@ -299,9 +283,6 @@ public sealed class ScenarioBlock
 
     /// <summary>Returns the accumulator of a measure that is not a sum.</summary>
     internal MeasureAccumulator GetAccumulator(int measure) => _accumulators[Array.BinarySearch(_measured, measure)];
-
-    /// <summary>Returns false for a measure that <see cref="MeasuresOnlyCriteria"/> excludes.</summary>
-    private bool IsNeeded(int measure) => !MeasuresOnlyCriteria || _plan.IsUsedByCriteria[measure];
 
     private MeasureAccumulator CreateAccumulator(MeasureSpec measure)
     {

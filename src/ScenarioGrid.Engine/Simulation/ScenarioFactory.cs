@@ -106,9 +106,12 @@ public static class ScenarioFactory
             new ObservedMarkets(plan, settings, instances).Inform(observer);
         }
 
-        if (plan.CountsFreeCredit)
+        foreach (var (instance, scope) in instances.Zip(plan.GetCreditScopes(settings)))
         {
-            new CreditSetup(plan, settings).Enable(instances);
+            if (scope is not null)
+            {
+                FreeCredit.Find(instance.Component)!.Enable(scope);
+            }
         }
 
         var wiring = plan.WiringVariants.GetWiring(settings);

@@ -39,6 +39,9 @@ public sealed class ScenarioPlan
     /// <summary>The plan of each named case, once it has been asked for.</summary>
     private readonly ScenarioPlan?[] _cases;
 
+    /// <summary>What the base cases and the stress cases simulate, once it has been asked for.</summary>
+    private readonly SimulatedColumns?[] _columns = new SimulatedColumns?[2];
+
     /// <summary>The shocks that occur in this plan with their timing, if no axis changes it.</summary>
     private (ShockSpec Spec, EffectiveStress Timing)[]? _occurring;
 
@@ -51,6 +54,7 @@ public sealed class ScenarioPlan
         ArgumentOutOfRangeException.ThrowIfNotEqual(blockPaths % Vec.MaxWidth, 0);
         Campaign = campaign;
         BlockPaths = blockPaths;
+        OmitsFeedback = withoutFeedback;
         Cells = new CellGrid(campaign.Sweep, campaign.Seed);
         Keys = campaign.Instances.Select(i => PhiloxKey.Create(campaign.Seed, i.Name)).ToArray();
         SharedKey = PhiloxKey.Create(campaign.Seed, "");
@@ -145,9 +149,14 @@ public sealed class ScenarioPlan
     /// <summary>The markets that keep moving after <see cref="Campaign.CalmFrom"/>, or null.</summary>
     internal LaterMoves? LaterMoves { get; init; }
 
-    /// <summary>True if lenders and exchanges add their <see cref="FreeCredit"/> to their peak bad debt.</summary>
-    internal bool CountsFreeCredit =>
-        Block is { ReportsCredit: true } || Campaign.Measures.Any(measure => measure.CountsFreeCredit);
+    /// <summary>How a continued case would read a loss with an upper limit, or null in any other case.</summary>
+    internal WorstHorizon? LossHorizon { get; init; }
+
+    /// <summary>True if forced sales are filled without price impact.</summary>
+    internal bool OmitsFeedback { get; }
+
+    /// <summary>The result of <see cref="GetCreditScopes"/> in a plan without limits, or else null.</summary>
+    internal IReadOnlyList<CreditScope?>? CreditScopes { get; init; }
 
     /// <summary>For each measure, true if an objective or a limit depends on it.</summary>
     internal bool[] IsUsedByCriteria { get; }
@@ -159,6 +168,24 @@ public sealed class ScenarioPlan
 
     /// <summary>The indices of the measures that are read from ports in the named case, in ascending order.</summary>
     internal IEnumerable<int> PortMeasures => _measuresByCase.Value[NamedCase ?? 0];
+
+    /// <summary>True if lenders and exchanges add their <see cref="FreeCredit"/> to their peak bad debt.</summary>
+    private bool CountsFreeCredit =>
+        Block is { ReportsCredit: true } || Campaign.Measures.Any(measure => measure.CountsFreeCredit);
+
+    /// <summary>Returns the scope of each instance that counts <see cref="FreeCredit"/>. It is empty if none does.
+    /// </summary>
+    internal IReadOnlyList<CreditScope?> GetCreditScopes(double[] settings) =>
+        CreditScopes ?? (CountsFreeCredit ? new CreditSetup(this, settings).ListScopes() : []);
+
+    /// <summary>Returns what a case simulates. Only the scopes of free credit depend on its values.</summary>
+    internal SimulatedColumns GetColumns(double[] settings)
+    {
+        ref var known = ref _columns[settings.Length > Cells.Axes.Count ? 1 : 0];
+        var columns = known ?? new SimulatedColumns(this, settings);
+        known ??= CountsFreeCredit ? null : columns;
+        return columns;
+    }
 
     /// <summary>Returns, for each measure, true if an objective or a limit depends on it.</summary>
     internal static bool[] FindMeasuresOfCriteria(Campaign campaign)
@@ -362,12 +389,16 @@ public sealed class ScenarioPlan
     /// <param name="values">One array of per-path values for each measure.</param>
     /// <param name="first">The first path to compute.</param>
     /// <param name="count">The number of paths to compute.</param>
-    public void ComputeSums(double[] settings, double[][] values, int first, int count)
+    public void ComputeSums(double[] settings, double[][] values, int first, int count) =>
+        ComputeSums(settings, values, first, count, facts: null);
+
+    /// <summary>Computes the sums with the exact figures of a store, or with new ones if that is null.</summary>
+    internal void ComputeSums(double[] settings, double[][] values, int first, int count, StoredFacts? facts)
     {
         ArgumentNullException.ThrowIfNull(values);
         foreach (var (sum, measure) in Campaign.Measures.Index().Where(m => m.Item.IsSum))
         {
-            var fixedCost = GetFixedAmount(measure, settings);
+            var fixedCost = GetFixedAmount(measure, settings, facts);
             for (var path = first; path < first + count; path++)
             {
                 var total = fixedCost;
@@ -391,10 +422,11 @@ public sealed class ScenarioPlan
     }
 
     /// <summary>Returns the part of a sum that is the same on every path.</summary>
-    internal double GetFixedAmount(MeasureSpec sum, double[] settings)
+    internal double GetFixedAmount(MeasureSpec sum, double[] settings, StoredFacts? facts = null)
     {
         var priced = sum.PricedParameters.Sum(p => p.Price * GetParameterValues(p.Instance, settings)[p.Parameter]);
-        return sum.Offset + priced + (sum.FigureTerms.Count > 0 ? new CaseFigures(this, settings).Sum(sum) : 0);
+        var figures = sum.FigureTerms.Count > 0 ? new CaseFigures(this, settings) { Facts = facts }.Sum(sum) : 0;
+        return sum.Offset + priced + figures;
     }
 
     /// <summary>Creates the sample of a measure from the first paths, with the bounds that its port declares.</summary>

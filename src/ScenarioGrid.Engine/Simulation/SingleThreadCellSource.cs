@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Plugins;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -17,6 +18,9 @@ public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, W
 
     /// <summary>Most cells, because each also has a cost that does not depend on its steps.</summary>
     private const int MaxCells = 64;
+
+    /// <inheritdoc cref="CellRunner.Store"/>
+    public SimulationStore Store { get; init; } = SimulationStore.None;
 
     /// <summary>Returns true if one thread completes a campaign sooner than a silo would start.</summary>
     /// <remarks>Campaigns with plug-ins need a silo, which detects a component that does not return.</remarks>
@@ -37,7 +41,7 @@ public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, W
         var cells = Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
         var missing = plan.Campaign.FirstCells.Concat(plan.Cells.ListScouts()).Concat(cells)
             .Except(results.ConvertAll(result => result.Cell));
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), missing, pathValues) { Store = Store };
         while (!runner.IsDone)
         {
             var counted = runner.FinishedPathTicks;

@@ -34,7 +34,6 @@ public sealed class StressCaseSequence
     private bool _isStopped;
     private float[][] _baseResiduals = [];
     private CellResult? _baseResult;
-    private int _pathsDone;
     private bool _hasFailedCase;
 
     /// <summary>Creates the sequence, positioned at the base case.</summary>
@@ -76,10 +75,10 @@ public sealed class StressCaseSequence
     /// Index of the first block that still has to be run for the current case. Complete blocks are reused when the
     /// number of paths grows. A partial block is run again in full.
     /// </summary>
-    public int FirstBlock => _pathsDone >= Paths ? Blocks : _pathsDone / _plan.BlockPaths;
+    public int FirstBlock => PathsDone >= Paths ? Blocks : PathsDone / _plan.BlockPaths;
 
     /// <summary>The number of paths of the current case whose values are already in the buffer.</summary>
-    internal int PathsDone => _pathsDone;
+    internal int PathsDone { get; set; }
 
     /// <summary>Total number of blocks in the current case.</summary>
     public int Blocks => (Paths + _plan.BlockPaths - 1) / _plan.BlockPaths;
@@ -114,7 +113,7 @@ public sealed class StressCaseSequence
         var fails = Fails(estimates);
         if (isInterim && !_isPilot && !fails)
         {
-            _pathsDone = Math.Max(_pathsDone, Paths);
+            PathsDone = Math.Max(PathsDone, Paths);
             Paths = Math.Min(2 * Paths, RequiredPaths);
             return true;
         }
@@ -337,13 +336,13 @@ public sealed class StressCaseSequence
         _estimator = new CaseEstimator(_plan, settings, _values, Exposure);
         Settings = settings;
         Paths = _isRaced ? Racing.GetFirstPaths(_plan.Campaign) : RequiredPaths;
-        _pathsDone = _plan.ValuesFrom ?? 0;
+        PathsDone = _plan.ValuesFrom ?? 0;
         if (FindCached(settings) is { } cached)
         {
-            _pathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
+            PathsDone = Math.Min(cached.Count, _plan.Campaign.Paths);
             foreach (var (known, values) in cached.Values.Zip(_values))
             {
-                known?.AsSpan(0, _pathsDone).CopyTo(values);
+                known?.AsSpan(0, PathsDone).CopyTo(values);
             }
         }
     }

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <param name="store">The job store, which is only read.</param>
 /// <param name="division">The choice of the cases to divide.</param>
 /// <param name="memory">The budget for the values of divided cells.</param>
-/// <param name="localRun">The run of an embedded silo, whose folder keeps the finished cases, or null.</param>
+/// <param name="localRun">The run of an embedded silo, or null.</param>
 /// <param name="localPaths">The values of the paths of that run, or null.</param>
 internal sealed class DecisionService(
     PlanCache plans, IJobStore store, DivisionPolicy division, DecisionMemoryBudget memory, RunFolder? localRun = null,
@@ -67,8 +67,8 @@ internal sealed class DecisionService(
 
         DecisionEvidence Gather()
         {
-            using var stored = localRun is null ? null : new StoredCaseRunner(localRun, runner);
-            return decision.GatherEvidence(stored ?? runner, ReadSwept, forReport: true, stop);
+            var own = localRun is null ? runner : new FolderCaseRunner(localRun, runner);
+            return decision.GatherEvidence(own, ReadSwept, forReport: true, stop);
         }
 
         return await RunOnOwnThreadAsync(Gather, stop);

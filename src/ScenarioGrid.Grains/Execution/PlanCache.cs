@@ -8,6 +8,7 @@ using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
@@ -39,7 +40,7 @@ public sealed class PlanCache(
 
     /// <summary>Returns the plan of a campaign, or creates the plan of one of its cases.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
-    internal async Task<ScenarioPlan> GetAsync(PlanReference reference)
+    internal async Task<ScenarioPlan> GetAsync(PlanReference reference, SimulationStore? store = null)
     {
         var sweep = await GetAsync(reference.Campaign, reference.ContentHash);
         if (reference.Case is null)
@@ -48,7 +49,7 @@ public sealed class PlanCache(
         }
 
         var request = CaseRequest.FromJson(reference.Case);
-        return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request, sweep.BlockPaths));
+        return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request, sweep.BlockPaths, store));
     }
 
     /// <summary>Returns true if the instances of the campaign's scenario are divided among silos.</summary>

@@ -2,6 +2,7 @@ using Orleans.GrainDirectory;
 using Orleans.Placement;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
 
@@ -13,7 +14,8 @@ namespace ScenarioGrid.Grains.Execution;
 [GrainType("scenario")]
 internal sealed class ScenarioGrain(
     PlanCache plans, ComputePool compute, DivisionPolicy division, PartitionServices services,
-    IPathValueCache? pathValues = null) : Grain, IScenarioGrain
+    IPathValueCache? pathValues = null,
+    SimulationStore? store = null) : Grain, IScenarioGrain
 {
     private Assignment? _assignment;
     private PlanReference? _reference;
@@ -32,7 +34,7 @@ internal sealed class ScenarioGrain(
         DropRunner();
         if (reference != _reference)
         {
-            _plan = await plans.GetAsync(reference);
+            _plan = await plans.GetAsync(reference, SelectStore(reference, assignment));
             _reference = reference;
             _instances = null;
         }
@@ -92,7 +94,15 @@ internal sealed class ScenarioGrain(
         // A local run keeps the paths in its folder.
         _paths = assignment.KeepsPaths && pathValues is null ? new PathCollector() : null;
         var pathCache = _reference!.Case is null ? pathValues ?? _paths : null;
-        return new CellRunner(_plan, _instances, assignment.Cells, pathCache);
+        var own = SelectStore(_reference, assignment);
+        return new CellRunner(_plan, _instances, assignment.Cells, pathCache) { Store = own };
+    }
+
+    /// <summary>Returns the store of a silo on the user's own machine. A verification always simulates.</summary>
+    private SimulationStore SelectStore(PlanReference reference, Assignment assignment)
+    {
+        var own = store is null || assignment.IsVerification ? SimulationStore.None : store;
+        return reference.Case is null ? own.Shared : own;
     }
 
     /// <summary>Runs one time slice on a compute thread, and returns its duration in seconds.</summary>

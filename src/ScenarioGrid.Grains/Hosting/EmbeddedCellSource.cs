@@ -1,5 +1,6 @@
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Execution;
@@ -13,6 +14,9 @@ namespace ScenarioGrid.Grains.Hosting;
 /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
 public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValueCache? pathValues = null) : ICellSource
 {
+    /// <inheritdoc cref="CellRunner.Store"/>
+    public SimulationStore Store { get; init; } = SimulationStore.None;
+
     public async Task RunAsync(
         ScenarioPlan plan, IEnumerable<CellResult> known, Action<IReadOnlyList<CellResult>> arrived,
         Action<RunProgress> progress, CancellationToken stop)
@@ -23,7 +27,8 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValue
         }
 
         var campaign = folder.Id;
-        await using var grid = await EmbeddedGrid.StartAsync(plan.Campaign.Catalog, workers, plan, pathValues, folder);
+        await using var grid = await EmbeddedGrid.StartAsync(
+            plan.Campaign.Catalog, workers, plan, pathValues, folder, Store);
         await grid.RestoreAsync(campaign, plan.Cells.Count, known);
         var client = new CampaignClient(grid.Service, Caller.Local) { MaxPollInterval = TimeSpan.FromSeconds(0.25) };
         var submission = new CampaignSubmission(plan.Campaign.Text, plan.BlockPaths, Id: campaign);

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.JobStore;
@@ -65,10 +66,11 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// <param name="workers">Number of worker slots.</param>
     /// <param name="plan">The plan of the campaign that the silo will run, or null if it is not built yet.</param>
     /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
-    /// <param name="run">The run whose folder keeps the finished cases of the decision. May be null.</param>
+    /// <param name="run">The run whose decision the silo makes. May be null.</param>
+    /// <param name="store">The paths that need not be simulated again. May be null.</param>
     public static async Task<EmbeddedGrid> StartAsync(
         ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null,
-        RunFolder? run = null)
+        RunFolder? run = null, SimulationStore? store = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         AddSilo(builder, silo => silo.AddScenarioGrid(catalog, workers));
@@ -86,6 +88,8 @@ public sealed class EmbeddedGrid : IAsyncDisposable
         {
             builder.Services.AddSingleton(run);
         }
+
+        builder.Services.AddSingleton(store ?? SimulationStore.None);
 
         // The only user is the one who has started the run, and can stop it.
         builder.Services.AddSingleton(

@@ -6,6 +6,7 @@ using Orleans.Runtime.Hosting;
 using Orleans.Storage;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Hosting.Redis;
@@ -47,14 +48,15 @@ public sealed class FolderSilo : IAsyncDisposable
     /// <param name="folder">The state folder. The silo takes ownership of it.</param>
     /// <param name="catalog">The kinds that instances may have.</param>
     /// <param name="options">The settings for registered instances and monitors.</param>
+    /// <param name="store">The paths that need not be simulated again. May be null.</param>
     public static async Task<FolderSilo> StartAsync(
-        StateFolder folder, ComponentCatalog catalog, MonitoringOptions options)
+        StateFolder folder, ComponentCatalog catalog, MonitoringOptions options, SimulationStore? store = null)
     {
         IHost? host = null;
         try
         {
             var token = options.IsStorageOnly ? null : folder.CreateToken();
-            host = Build(folder, catalog, options);
+            host = Build(folder, catalog, options, store ?? SimulationStore.None);
             await host.StartAsync();
             if (token is not null)
             {
@@ -79,7 +81,8 @@ public sealed class FolderSilo : IAsyncDisposable
         await host.StopAsync();
     }
 
-    private static IHost Build(StateFolder folder, ComponentCatalog catalog, MonitoringOptions options)
+    private static IHost Build(
+        StateFolder folder, ComponentCatalog catalog, MonitoringOptions options, SimulationStore store)
     {
         if (options.IsStorageOnly)
         {
@@ -90,6 +93,7 @@ public sealed class FolderSilo : IAsyncDisposable
 
         var builder = WebApplication.CreateEmptyBuilder(new());
         AddSilo(builder, folder, catalog, options);
+        builder.Services.AddSingleton(store);
         builder.Services.AddSingleton<ILoginStore, LoginStore>();
         builder.AddHttpApi(new HttpSettings(IPAddress.Loopback, 0, folder.TokensFile) { Limits = Limits });
         return builder.Build().UseHttpApi();

@@ -11,9 +11,17 @@ namespace ScenarioGrid.Kernel.Components;
 internal sealed class ParameterRecords
 {
     private readonly Type _type;
+
+    [NonSerialized]
     private readonly Lazy<Func<Arguments, object>> _create;
+
+    [NonSerialized]
     private readonly Lazy<Func<Arguments, object>> _createRecord;
+
+    [NonSerialized]
     private readonly Lazy<Func<Arguments, IConstrainedParameters[]>> _createConstrained;
+
+    [NonSerialized]
     private readonly Lazy<Func<Arguments, IDataDependentParameters[]>> _createDataDependent;
 
     /// <summary>Reads the parameters of a component or shock class.</summary>

@@ -10,6 +10,7 @@ internal sealed class PropertyGetters(IReadOnlyList<PropertyInfo> chain)
         typeof(PropertyGetters).GetMethod(nameof(Bind), BindingFlags.NonPublic | BindingFlags.Static)!;
 
     /// <summary>The getter of each property. They are created late, because most commands read no port.</summary>
+    [field: NonSerialized]
     public Func<object, object>[] All => field ??= [.. chain.Select(Create)];
 
     private static Func<object, object> Create(PropertyInfo property) =>

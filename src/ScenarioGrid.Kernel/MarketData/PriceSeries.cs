@@ -17,6 +17,7 @@ public sealed class PriceSeries
     private readonly Lazy<VolatilityRanking> _ranking;
 
     // Every block of paths needs the log growth, and computing it takes one pass over all bars.
+    [NonSerialized]
     private readonly Dictionary<double, double> _logGrowthByScale = [];
 
     /// <summary>Creates a series from log returns.</summary>

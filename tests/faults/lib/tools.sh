@@ -1,5 +1,8 @@
 # Prerequisites of the fault cases. A case that cannot run fails with the reason. It is never skipped silently.
 
+# A local run must not depend on what an earlier one has simulated.
+export SCENARIOGRID_REUSE=0
+
 # Installs any missing Debian packages.
 require_tools() {
   local -A package=([ip]=iproute2 [nft]=nftables [redis-server]=redis-server [redis-cli]=redis-tools [curl]=curl

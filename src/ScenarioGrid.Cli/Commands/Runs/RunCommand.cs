@@ -62,7 +62,8 @@ internal static class RunCommand
         var initialCells = folder.Count;
         var progress = new LocalProgress(terminal, folder);
         folder.Work.PhaseBegan += progress.ShowPhase;
-        var resumeNote = initialCells > 0 ? FormattableString.Invariant($", {initialCells} already done") : "";
+        var sweep = new LocalSweep(folder, workers, progress.Show, earlier);
+        var resumeNote = DescribeEarlierWork(initialCells, sweep);
         terminal.WriteMessage(FormattableString.Invariant(
             $"{folder.Id}: {Prose.Count(folder.Grid.Count, "configuration")} x {folder.Campaign.PathsText} paths x ")
             + FormattableString.Invariant($"{folder.Campaign.Ticks} ticks, {workers} workers{resumeNote}"));
@@ -73,7 +74,6 @@ internal static class RunCommand
 
         try
         {
-            var sweep = new LocalSweep(folder, workers, progress.Show, earlier);
             var pipeline = new RunPipeline(folder, sweep, new TerminalScreen(terminal, output)) { Workers = workers };
             var status = await pipeline.RunAsync(stop);
             var duration = Terminal.FormatDuration(clock.Elapsed.TotalSeconds);
@@ -100,5 +100,16 @@ internal static class RunCommand
                 $"aborted; the results so far are saved; continue with: {RunHints.FormatResumeCommand(folder)}");
             throw;
         }
+    }
+
+    private static string DescribeEarlierWork(long doneCells, LocalSweep sweep)
+    {
+        if (doneCells > 0)
+        {
+            return FormattableString.Invariant($", {doneCells} already done");
+        }
+
+        var stored = SweepReuse.CountStored(sweep.Plan, sweep.Store);
+        return stored > 0 ? FormattableString.Invariant($", {stored} simulated before") : "";
     }
 }

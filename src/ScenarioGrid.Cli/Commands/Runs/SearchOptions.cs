@@ -73,7 +73,8 @@ internal sealed class SearchOptions
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.StartAsync(campaign.Catalog, workers);
+            await using var embedded = await EmbeddedGrid.StartAsync(
+                campaign.Catalog, workers, store: UserCache.OpenSimulations());
             return await analyse(SearchGrid.FromEmbedded(embedded, campaign.Catalog), terminal);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)

@@ -1,5 +1,6 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Tests.Engine.Simulation;
@@ -42,8 +43,10 @@ public sealed class UnreadOutputTests
     {
         var plan = new ScenarioPlan(Exchange) { MeasuresOnlyCriteria = measuresOnlyCriteria };
         var instances = ScenarioFactory.CreateInstances(plan);
-        var cell = new StressCaseSequence(plan, cell: 0, values: []);
-        new CaseTurns(plan, cell, instances, blockIndex: 0, values: []).Start(blockIndex: 0);
+        double[][] buffer = [.. Exchange.Measures.Select(_ => new double[Exchange.Paths])];
+        var cell = new StressCaseSequence(plan, cell: 0, buffer);
+        var values = new CaseValues(plan, cell, buffer, SimulationStore.None);
+        new CaseTurns(plan, cell, instances, blockIndex: 0, values).Start(blockIndex: 0);
         bool IsRead(string name, string port) => instances.Single(i => i.Name == name).Port(port)[0].IsRead;
 
         Assert.Equal(!measuresOnlyCriteria, IsRead("exchange", "falseLiquidations"));

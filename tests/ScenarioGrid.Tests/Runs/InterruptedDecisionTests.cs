@@ -1,7 +1,7 @@
 using ScenarioGrid.Analysis.Deciding;
-using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Runs;
@@ -9,7 +9,7 @@ using ScenarioGrid.Tests.Analysis.Tactics;
 
 namespace ScenarioGrid.Tests.Runs;
 
-public sealed class StoredCaseRunnerTests : IDisposable
+public sealed class InterruptedDecisionTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("scenariogrid-test-").FullName;
     private readonly Campaign _campaign =
@@ -22,18 +22,19 @@ public sealed class StoredCaseRunnerTests : IDisposable
     public void A_decision_that_is_interrupted_within_a_batch_resumes_with_the_same_evidence()
     {
         using var whole = Sweep("whole");
-        var all = new RemoteRunner(_campaign);
+        var all = new RemoteRunner(_campaign, whole);
         var expected = Decide(whole, all);
         using var folder = Sweep("interrupted");
-        var journal = Path.Combine(folder.FullPath, "cases.journal");
+        var first = new RemoteRunner(_campaign, folder, all.Cases - 1);
 
-        Assert.Throws<OperationCanceledException>(() => Decide(folder, new RemoteRunner(_campaign, all.Cases - 1)));
-        File.AppendAllText(journal, "an incomplete record");
-        var rest = new RemoteRunner(_campaign);
+        Assert.Throws<OperationCanceledException>(() => Decide(folder, first));
+        File.AppendAllText(Directory.GetFiles(folder.FullPath, "*.values")[0], "an incomplete record");
+        var rest = new RemoteRunner(_campaign, folder);
 
         Assert.Equal(expected, Decide(folder, rest));
-        Assert.Equal(1, rest.Cases);
-        Assert.False(File.Exists(journal));
+        Assert.Equal(all.PathTicks - first.PathTicks, rest.PathTicks);
+        Assert.InRange(rest.PathTicks, 1, first.PathTicks);
+        Assert.Empty(Directory.GetFiles(folder.FullPath, "*.values"));
         Assert.Equal(["time step", "report"], all.Steps[^2..]);
         Assert.Contains("tactics", all.Steps);
 
@@ -41,24 +42,6 @@ public sealed class StoredCaseRunnerTests : IDisposable
         Assert.NotEmpty(outcome.Series);
         Assert.Same(outcome.Evidence.Reruns!.Series, outcome.Series);
         Assert.Equal(expected, DecisionFormat.Write(outcome.Evidence, ""));
-    }
-
-    [Fact]
-    public void Only_the_cases_that_a_local_runner_has_not_finished_are_simulated()
-    {
-        using var folder = Sweep("run");
-        CaseRequest[] requests = [new([120], 8), new([120], 8) { SeedOffset = 1 }, new([240], 8)];
-        using (var first = new StoredCaseRunner(folder, TacticCampaigns.CreateRunner(_campaign)))
-        {
-            first.Run([requests[2], requests[0]]);
-        }
-
-        var inner = new RemoteRunner(_campaign);
-        using var second = new StoredCaseRunner(folder, inner);
-
-        var expected = CellResult.Hash(requests.Select(request => CaseSimulator.Run(_campaign, request)));
-        Assert.Equal(expected, CellResult.Hash(second.Run(requests)));
-        Assert.Equal(1, inner.Cases);
     }
 
     [Fact]
@@ -85,13 +68,9 @@ public sealed class StoredCaseRunnerTests : IDisposable
 
     private static byte[] Decide(RunFolder folder, ICaseRunner runner)
     {
-        DecisionEvidence evidence;
-        using (var cases = new StoredCaseRunner(folder, runner))
-        {
-            var decision = SweepDecision.Create(folder.Campaign, folder.Read());
-            evidence = decision.GatherEvidence(cases, forReport: true, CancellationToken.None);
-        }
-
+        var decision = SweepDecision.Create(folder.Campaign, folder.Read());
+        var cases = new FolderCaseRunner(folder, runner);
+        var evidence = decision.GatherEvidence(cases, forReport: true, CancellationToken.None);
         StoredDecision.Save(folder, DecisionFormat.Write(evidence, folder.ResultHash));
         return DecisionFormat.Write(evidence, "");
     }
@@ -104,31 +83,32 @@ public sealed class StoredCaseRunnerTests : IDisposable
     }
 
     /// <summary>Passes every request through JSON, and is interrupted after a number of cases.</summary>
-    private sealed class RemoteRunner(Campaign campaign, int maxCases = int.MaxValue) : ICaseRunner
+    private sealed class RemoteRunner(Campaign campaign, RunFolder folder, int maxCases = int.MaxValue) : ICaseRunner
     {
+        private readonly SimulationStore _store = SimulationStore.None.WithRun(folder.FullPath);
+
         public int Cases { get; private set; }
+
+        public long PathTicks { get; private set; }
 
         public List<string> Steps { get; } = [];
 
         public void BeginStep(string name) => Steps.Add(name);
 
-        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => Run(requests, (_, _) => { });
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => [.. requests.Select(Run)];
 
-        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests, Action<int, CellResult> report)
+        private CellResult Run(CaseRequest request)
         {
-            var results = new CellResult[requests.Count];
-            foreach (var (index, request) in requests.Index())
+            if (++Cases > maxCases)
             {
-                if (++Cases > maxCases)
-                {
-                    throw new OperationCanceledException();
-                }
-
-                results[index] = CaseSimulator.Run(campaign, CaseRequest.FromJson(request.ToJson()));
-                report(index, results[index]);
+                throw new OperationCanceledException();
             }
 
-            return results;
+            var runner = new LocalCaseRunner(campaign, new ParallelOptions { MaxDegreeOfParallelism = 1 })
+            {
+                Store = _store, CountPathTicks = count => PathTicks += count,
+            };
+            return runner.Run([CaseRequest.FromJson(request.ToJson())])[0];
         }
     }
 }

@@ -1,0 +1,28 @@
+using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
+
+namespace ScenarioGrid.Runs;
+
+/// <summary>The runner of a local decision. It offers the paths of the run's sweep, and names its phases.</summary>
+/// <param name="folder">The run.</param>
+/// <param name="inner">The executor of the cases.</param>
+public sealed class FolderCaseRunner(RunFolder folder, ICaseRunner inner) : ICaseRunner
+{
+    /// <inheritdoc/>
+    public int Workers => inner.Workers;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => inner.Run(requests);
+
+    /// <inheritdoc/>
+    public IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) =>
+        folder.IsInMemory ? [] : new PathTable(folder, earlier: folder).Read(cell);
+
+    /// <inheritdoc/>
+    public void BeginStep(string name)
+    {
+        folder.Work.Begin(name);
+        inner.BeginStep(name);
+    }
+}
