@@ -194,7 +194,8 @@ internal sealed class ValueFolder(string path, long maxBytes)
             _systems.Clear();
         }
 
-        system = _systems[hash] = new SystemFiles(FormattableString.Invariant($"{hash:x16}-"));
+        system = new SystemFiles(FormattableString.Invariant($"{hash:x16}-"));
+        _systems[hash] = system;
 
         // Pipes and devices have length 0, and a link could lead to one of them.
         var files = ListFiles(system.Prefix)

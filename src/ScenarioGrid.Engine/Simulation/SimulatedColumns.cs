@@ -53,8 +53,8 @@ internal sealed class SimulatedColumns
     /// <summary>Returns the key of a case, or null if it has none.</summary>
     public SimulationKey? GetKey(double[] settings) => _key.Value?.Add(settings);
 
-    private static (string, PortPeak?, WorstHorizon?) Identify(MeasureSpec measure) =>
-        (measure.Name, measure.Extreme, measure.WorstHorizon);
+    private static Identity Identify(MeasureSpec measure) =>
+        new(measure.Name, measure.Extreme, measure.WorstHorizon);
 
     private static IEnumerable<MeasureSpec> ListSpare(ScenarioPlan plan)
     {
@@ -65,9 +65,12 @@ internal sealed class SimulatedColumns
         {
             var plain = measure with { Extreme = null, WorstHorizon = null, CountsFreeCredit = false };
             yield return plain;
+            var horizon = measure.IsMainLoss ? plan.LossHorizon : null;
             yield return measure.Port.Peak is { } peak
                 ? plain with { Extreme = peak }
-                : plain with { WorstHorizon = measure.IsMainLoss ? plan.LossHorizon : null };
+                : plain with { WorstHorizon = horizon };
         }
     }
+
+    private readonly record struct Identity(string Name, PortPeak? Extreme, WorstHorizon? WorstHorizon);
 }

@@ -165,9 +165,12 @@ internal sealed class SystemCases(CampaignWriter writer, SystemWiring wiring, Sy
             .. AddFlight("fast-flight", "1m", "8m", books.SelectMany(names => names)),
         ];
         void AddMoves(string name, IEnumerable<string> moves) => AddCase(name, [.. moves, .. flights]);
-        string Move(StarterFactor factor, double share) => share <= -1 && factor.IsLongTail
-            ? DefineFlashCrash(factor, "1m")
-            : DefineMove(factor, share < 0 ? "fall" : "squeeze", share, "40m");
+        string Move(StarterFactor factor, double share) => share switch
+        {
+            <= -1 when factor.IsLongTail => DefineFlashCrash(factor, "1m"),
+            < 0 => DefineMove(factor, "fall", share, "40m"),
+            _ => DefineMove(factor, "squeeze", share, "40m"),
+        };
         string Gap(StarterFactor factor, int sign) => DefineMove(
             factor, sign < 0 ? "gap-down" : "gap-up", withOptions.Contains(factor) ? sign : sign / 2.0, "0s");
 
