@@ -7,7 +7,7 @@ namespace ScenarioGrid.Starters.Systems;
 
 /// <summary>A first campaign for a <see cref="CoupledSystem"/>, to which each member contributes its part.</summary>
 /// <param name="Text">The YAML.</param>
-/// <param name="Notes">The lines that tell the user what it lacks, and which roles of its crises are not bound.</param>
+/// <param name="Notes">The messages about its missing facts, and about the unbound roles of its crises.</param>
 public sealed record SystemCampaign(string Text, IReadOnlyList<string> Notes)
 {
     /// <summary>The included file that defines the members which are not registered.</summary>
