@@ -97,7 +97,7 @@ internal static class RemoveCommand
         string[] names = [.. contents.ListForeignEntries(), .. edited];
         var others = names.Length > MaxNamesShown ? " and more" : "";
         CommonOptions.Require(names.Length == 0,
-            $"{path} was not deleted, because the run did not write {string.Join(", ", names.Take(MaxNamesShown))}"
+            $"{path} was not deleted, because it contains your work: {string.Join(", ", names.Take(MaxNamesShown))}"
             + $"{others}; move or delete {(names.Length == 1 ? "it" : "them")} first");
     }
 
