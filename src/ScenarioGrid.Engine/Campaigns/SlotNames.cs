@@ -92,11 +92,11 @@ internal static class SlotNames
         string ResolveName(string name) =>
             name.Contains('.', StringComparison.Ordinal) ? Find(declared, name)?.Name ?? name : name;
         IReadOnlyList<string> ResolveAll(IReadOnlyList<string> names) => [.. names.Select(ResolveName)];
-        return [.. instances.Zip(declared, (original, assigned) => original with
+        return MarketSlots.ReplaceOracles([.. instances.Zip(declared, (original, assigned) => original with
         {
             Slots = assigned.Slots.ToDictionary(s => s.Key, s => ResolveAll(s.Value), StringComparer.Ordinal),
             DeclaredSlots = assigned.Slots,
-        })];
+        })]);
     }
 
     private static InstanceSpec? Find(IReadOnlyList<InstanceSpec> instances, string name, int depth)

@@ -153,6 +153,9 @@ public sealed class ComponentKind
     /// <summary>Returns true if a slot is declared with <see cref="SlotAttribute.IsClient"/>.</summary>
     public bool IsClientSlot(string slot) => FindSlotAttribute(slot)?.IsClient ?? false;
 
+    /// <summary>Returns true if a slot is declared with <see cref="SlotAttribute.IsMarket"/>.</summary>
+    public bool IsMarketSlot(string slot) => FindSlotAttribute(slot)?.IsMarket ?? false;
+
     private SlotAttribute? FindSlotAttribute(string slot)
     {
         ArgumentNullException.ThrowIfNull(slot);

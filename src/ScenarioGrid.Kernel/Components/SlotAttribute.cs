@@ -19,4 +19,10 @@ public sealed class SlotAttribute(string name, string meaning) : Attribute
     /// leaves out of such a slot is still part of the system, so its losses count.
     /// </summary>
     public bool IsClient { get; init; }
+
+    /// <summary>
+    /// True if the slot gives an asset's true value. An oracle in it stands for the oracle's market, because a stale or
+    /// false price would otherwise count as true, and hide the loss that it causes.
+    /// </summary>
+    public bool IsMarket { get; init; }
 }

@@ -210,5 +210,8 @@ public static class WellKnownNames
 
         /// <summary>The venues among which an instance chooses.</summary>
         public const string Venues = "venues";
+
+        /// <summary>The slots that lead from an oracle or a venue to its market, in the order of precedence.</summary>
+        public static IReadOnlyList<string> PriceSources { get; } = [Market, Venue, Venues, "sources"];
     }
 }

@@ -74,7 +74,10 @@ namespace ScenarioGrid.Models.Attacks;
     "lenders",
     "Lenders and exchanges at which the tokens are pledged. The default is all that accept the token. Write [] for "
     + "none.")]
-[Slot("market", "Market of the stolen token, which the target must either lock or issue.")]
+[Slot(
+    "market",
+    "Market of the stolen token, which the target must either lock or issue.",
+    IsMarket = true)]
 [Slot("target", "Bridge or treasury that loses the tokens. This attack does not itself cause the theft.")]
 [Slot("venue", "Venue or router at which the stolen tokens are sold.")]
 [MainParameters("sellImpact", "pace", "maxLoanDiscount", "freezeTime", "laundering", "rational", "maxLoss")]

@@ -78,7 +78,8 @@ namespace ScenarioGrid.Models.Balancers;
 [Slot(
     "market",
     "Market of the token that is traded, against which the venues' prices are measured. It must be the market of "
-    + "all venues, which is also the default.")]
+    + "all venues, which is also the default.",
+    IsMarket = true)]
 [Slot(
     "venues",
     "Venues among which orders are split. They must trade the same token. Their fees, depth and pauses pass, and "

@@ -45,7 +45,8 @@ namespace ScenarioGrid.Models.Bonds;
 [Slot(
     "underlying",
     "Market of the asset that is paid at maturity. Its price moves pass in proportion, including a depeg. Its "
-    + "redemption queue does not. Without it, the asset is the dollar.")]
+    + "redemption queue does not. Without it, the asset is the dollar.",
+    IsMarket = true)]
 [MainParameters(
     "maturity", "yield", "yieldVolatility", "yieldReversion", "jumpIntensity", "jumpMean", "jumpDeviation",
     "slashIntensity", "slashShare", "spot")]

@@ -42,7 +42,10 @@ namespace ScenarioGrid.Models.Bridges;
 ///     proofInterval: 30d}
 /// </code></example>
 [Component("custodian", Family.Bridges)]
-[Slot("market", "Market of the asset in which misappropriated funds are invested. The liabilities are in dollars.")]
+[Slot(
+    "market",
+    "Market of the asset in which misappropriated funds are invested. The liabilities are in dollars.",
+    IsMarket = true)]
 [MainParameters(
     "liabilities", "proofInterval", "verifyingShare", "misappropriatedShare", "proofCost", "largestAccount",
     "leakRate", "lossChasingRate")]

@@ -49,7 +49,8 @@ namespace ScenarioGrid.Models.Chains;
     "market",
     "Market of the token in which miners are paid. Its price sets the dollar cost of fees and, through the reward, "
     + "the hash power. Its turbulence does not raise the demand for blocks. Without it, the token is worth "
-    + "nativePrice.")]
+    + "nativePrice.",
+    IsMarket = true)]
 [HasOneNativePrice]
 [MainParameters(
     "blockTime", "subsidy", "rentableHash", "maxReorgProbability", "blockSize", "referenceFee", "networkDelay",

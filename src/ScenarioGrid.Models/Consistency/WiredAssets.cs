@@ -42,17 +42,8 @@ internal static class WiredAssets
 
     private static bool IsMarket(IWiredInstance instance) => instance.Kind.Family == Family.Markets;
 
-    private static IEnumerable<IWiredInstance> GetPriceSources(IWiredInstance instance)
-    {
-        if (IsMarket(instance))
-        {
-            return [];
-        }
-
-        string[] slots =
-            [WellKnownNames.Slots.Market, WellKnownNames.Slots.Venue, WellKnownNames.Slots.Venues, "sources"];
-        return slots.SelectMany(instance.GetTargets);
-    }
+    private static IEnumerable<IWiredInstance> GetPriceSources(IWiredInstance instance) =>
+        IsMarket(instance) ? [] : WellKnownNames.Slots.PriceSources.SelectMany(instance.GetTargets);
 
     /// <summary>Returns some instances and all those that a step leads to from them, repeatedly.</summary>
     public static List<IWiredInstance> Reach(

@@ -56,7 +56,8 @@ namespace ScenarioGrid.Models.Defences;
 [Slot(
     "market",
     "Market of the token in which the fund holds the tokenShare of its capital. That share follows its price. "
-    + "Payments need no venue and have no price impact.")]
+    + "Payments need no venue and have no price impact.",
+    IsMarket = true)]
 [MainParameters(
     "capital", "limit", "tokenShare", "capitalCost", "ruinTarget", "claimRate", "meanClaim", "loading", "tokenCost")]
 [MainMeasures("paid", "unpaid", "isRuined", "requiredCapital")]

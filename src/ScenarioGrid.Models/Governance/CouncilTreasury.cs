@@ -33,7 +33,10 @@ namespace ScenarioGrid.Models.Governance;
 [Component("council-treasury", Family.Governance)]
 [Protocol(
     "Safe", "Gnosis Safe", Scope = "Generic model of k of n signers. Contract bugs and modules are not modelled.")]
-[Slot("market", "Market of the asset that is held, or dollars without it. Payments sell it without price impact.")]
+[Slot(
+    "market",
+    "Market of the asset that is held, or dollars without it. Payments sell it without price impact.",
+    IsMarket = true)]
 [MainParameters(
     "value", "signers", "threshold", "largestOrganisation", "availability", "limit", "bucketCapacity", "bucketRate",
     "immutable", "detectionTime")]

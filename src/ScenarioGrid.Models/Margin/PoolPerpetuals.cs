@@ -73,7 +73,8 @@ namespace ScenarioGrid.Models.Margin;
 [Slot(
     "market",
     "Market of the underlying asset. It values open positions and informs arbitrageurs, and trades do not move it. "
-    + "It must be the market that the oracle tracks, which is also the default.")]
+    + "It must be the market that the oracle tracks, which is also the default.",
+    IsMarket = true)]
 [DefiningMechanism("the fees that traders pay to the pool", "tradeFee", "borrowFee")]
 [MainParameters(
     "pool", "openInterestCap", "tradeFee", "leverage", "maintenanceMargin", "reserveFactor", "borrowFee", "volume",

@@ -93,7 +93,8 @@ public enum PegBackingType
 [Slot(
     "underlying",
     "Market of the asset to which the token is pegged. Par follows its price, including a depeg, which starts no "
-    + "run on this token. Its redemption queue does not pass. Without it, the asset is the dollar.")]
+    + "run on this token. Its redemption queue does not pass. Without it, the asset is the dollar.",
+    IsMarket = true)]
 [Slot(
     "venue",
     "Venue or router at which exiting holders sell. It must trade this token. The sales use depth that "

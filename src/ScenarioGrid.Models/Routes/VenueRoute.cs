@@ -60,7 +60,10 @@ namespace ScenarioGrid.Models.Routes;
     "first",
     "Venue that trades the token against the intermediate coin. Its fee and price impact pass, and the route is "
     + "closed while it is. Its quoteMarket is the intermediate coin.")]
-[Slot("market", "Market of the token that the route trades. It must be the market of the first venue.")]
+[Slot(
+    "market",
+    "Market of the token that the route trades. It must be the market of the first venue.",
+    IsMarket = true)]
 [Slot(
     "second",
     "Venue that trades the intermediate coin against dollars. Its fee, its price impact and a depeg of that coin "

@@ -55,7 +55,8 @@ namespace ScenarioGrid.Models.Venues;
 [Slot(
     "quoteMarket",
     "Market of the token in which prices are quoted. Its depeg revalues the quote reserve. Sellers receive that "
-    + "token's dollar value without selling it, unless they use a venue-route. Without it, the quote is the dollar.")]
+    + "token's dollar value without selling it, unless they use a venue-route. Without it, the quote is the dollar.",
+    IsMarket = true)]
 [DefiningMechanism("a pool that charges a fee and follows the market through arbitrage", "arbitrage", "fee")]
 [MainParameters(
     "liquidity", "amplification", "fee", "coins", "peg", "refillTime", "emaHalfLife", "turnover", "arbitrage",

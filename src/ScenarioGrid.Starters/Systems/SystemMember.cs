@@ -49,9 +49,9 @@ public sealed record SystemMember(string Name, string? Chain, InstanceSpec Insta
     internal bool TakesTokens => IsExchange && (GetValue("collateralShare") > 0
         || Instance.Kind.Data.OfType<MarginBook>().Any(book => book.HasTokenCollateral));
 
-    internal bool IsSurface => Instance.Kind.Name == "volatility-surface";
+    internal bool IsSurface => Instance.Kind.Family == Family.Oracles && Instance.Kind.FindPort("skew") is not null;
 
-    internal bool IsFund => Instance.Kind.Name == "insurance-fund";
+    internal bool IsFund => HasSlot("covered") && Instance.Kind.FindPort("unpaid") is not null;
 
     /// <summary>True for a fund whose capital follows a price.</summary>
     internal bool HoldsToken => IsFund && GetValue("tokenShare") > 0;

@@ -204,8 +204,11 @@ public sealed record EscrowParameters : PartParameters, IDataDependentParameters
 /// </remarks>
 [Slot("chain", "Source chain, whose finality, halts and reorganisations affect transfers. Its gas price does not. A "
     + "theft from a rollup takes the same share of the escrow.")]
-[Slot("market", "Market of the locked asset, not of the bridged token. Its price moves the value locked and the claims "
-    + "alike, so a crash does not lower the backing. Without it, the bridge locks dollars.")]
+[Slot(
+    "market",
+    "Market of the locked asset, not of the bridged token. Its price moves the value locked and the claims alike, "
+    + "so a crash does not lower the backing. Without it, the bridge locks dollars.",
+    IsMarket = true)]
 [Slot("rollup", "Source rollup, for whose finality transfers wait. They stop while it is down, and a theft from it "
     + "takes the same share of the escrow.")]
 public sealed class Escrow(EscrowParameters p, DetectionParameters detection) : Part

@@ -34,7 +34,8 @@ namespace ScenarioGrid.Models.Lending.Parts;
     "borrowed",
     "Market of the borrowed token. Its price values the debt at once, without the lag of an oracle, and keepers "
     + "buy it without price impact. Maker and Liquity value their own coin at one dollar, so there it changes only "
-    + "keepers' costs. Without it, the debt is in dollars.")]
+    + "keepers' costs. Without it, the debt is in dollars.",
+    IsMarket = true)]
 [SkipLocalsInit]
 public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, rules, ["oracle"])
 {
