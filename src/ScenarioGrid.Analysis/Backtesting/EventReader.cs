@@ -22,7 +22,6 @@ public sealed class EventReader
 
     private static readonly string[] Extensions = [".csv", ".parquet"];
     private static readonly PositionFileOptions BookOptions = new() { AcceptUnderwater = true };
-    private static readonly TimeFormat[] TimeFormats = [TimeFormat.Iso(), .. TimeFormat.Candidates("unix-s")];
     private static readonly FileColumn Time = new("time", "timestamp");
     private static readonly FileColumn Account = new("account", "user") { IsIdentifier = true };
     private static readonly FileColumn Collateral = new("collateral") { IsOptional = true };
@@ -344,12 +343,7 @@ public sealed class EventReader
 
     private static void CheckTime(ColumnFile file, RecordedEvent opening)
     {
-        var text = file.Text(Time);
-        if (TimeFormats.Select(format => format.Parse(text)).FirstOrDefault(time => time is not null) is not { } time)
-        {
-            file.InvalidTime(Time, "NOT_A_TIME", "write a time in UTC, such as 2021-05-19T13:05:00Z, or Unix seconds");
-        }
-        else if (time.Seconds < opening.Start || time.Seconds > opening.End)
+        if (file.Time(Time) is { } time && (time < opening.Start || time > opening.End))
         {
             file.Invalid(Time, "OUTSIDE_EVENT", $"the event's prices run from {PriceBars.FormatTime(opening.Start)} "
                 + $"to {PriceBars.FormatTime(opening.End)} UTC; remove the row or extend the prices");

@@ -14,9 +14,6 @@ public readonly record struct PoolObservation(double Time, double Value);
 /// <param name="problems">The collector of errors and warnings.</param>
 public sealed class PoolHistoryReader(DiagnosticBag problems)
 {
-    /// <summary>The remedy for a time that cannot be parsed.</summary>
-    public const string TimeAdvice = "write a time such as 2021-05-19 or 2021-05-19T13:05:00Z, or Unix time";
-
     /// <summary>The scale of Uniswap's square roots of prices, which is 2^96.</summary>
     private const double Q96 = 79228162514264337593543950336.0;
 
@@ -25,9 +22,6 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
     private static readonly FileColumn SqrtPrice = new("sqrtPriceX96") { IsOptional = true };
     private static readonly FileColumn Depth = new("depth");
     private static readonly FileColumn Series = new("series") { IsOptional = true };
-
-    private readonly TimeFormat _unix = TimeFormat.Candidates(null)[0];
-    private readonly TimeFormat _iso = TimeFormat.Iso();
 
     /// <summary>Returns the prices of each series in order of time, or null after reporting an error.</summary>
     public PoolObservation[][]? ReadPrices(string path)
@@ -50,9 +44,6 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
 
     /// <summary>Returns the depths in order of time, or null after reporting an error.</summary>
     public PoolObservation[]? ReadDepths(string path) => Read(path, [Time, Depth], file => file.NonNegative(Depth))?[0];
-
-    /// <summary>Returns the Unix seconds of a time, or null if it is neither in ISO 8601 nor Unix time.</summary>
-    public double? ParseTime(string text) => (_unix.Parse(text) ?? _iso.Parse(text))?.Seconds;
 
     private static double? ReadPrice(ColumnFile file)
     {
@@ -122,11 +113,11 @@ public sealed class PoolHistoryReader(DiagnosticBag problems)
         return [.. rows.Where((_, index) => !outliers.Contains(index))];
     }
 
-    private double? ReadTime(ColumnFile file, List<PoolObservation> earlier)
+    private static double? ReadTime(ColumnFile file, List<PoolObservation> earlier)
     {
-        if (ParseTime(file.Text(Time)) is not { } time)
+        if (file.Time(Time) is not { } time)
         {
-            return file.InvalidTime(Time, "TIME_FORMAT", TimeAdvice);
+            return null;
         }
 
         return earlier.Count == 0 || time >= earlier[^1].Time

@@ -124,7 +124,7 @@ public sealed class BehaviourCalibrationTests : IDisposable
 
     [Theory]
     [InlineData("liquidations.csv", "01T02", "02T02", "liquidations.csv:2:1", "OUTSIDE_EVENT")]
-    [InlineData("liquidations.csv", "2022-01-01T02:00:00Z", "noon", "liquidations.csv:2:1", "NOT_A_TIME")]
+    [InlineData("liquidations.csv", "2022-01-01T02:00:00Z", "noon", "liquidations.csv:2:1", "TIME_FORMAT")]
     [InlineData("liquidations.csv", ",1000000", ",-1000000", "liquidations.csv:2:4", "NEGATIVE_VALUE")]
     [InlineData("liquidations.csv", ",1000000", ",1e24", "liquidations.csv:2:4", "BASE_UNITS")]
     [InlineData("liquidations.csv", ",debt", ",amount", "liquidations.csv:1:1", "MISSING_COLUMN")]

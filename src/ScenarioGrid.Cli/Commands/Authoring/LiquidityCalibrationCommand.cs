@@ -4,6 +4,7 @@ using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.MarketData;
 
 namespace ScenarioGrid.Cli.Commands.Authoring;
 
@@ -103,8 +104,9 @@ internal sealed class LiquidityCalibrationCommand(Option<string[]> marketNames)
         var problems = new DiagnosticBag();
         var reader = new PoolHistoryReader(problems);
         var startText = parsed.GetValue(_flightStart)!;
-        var start = reader.ParseTime(startText) ?? throw new CommandException(
-            ExitCode.Usage, $"--flight-start is {Diagnostic.Quote(startText)}; {PoolHistoryReader.TimeAdvice}");
+        var start = (TimeFormat.Unix().Parse(startText) ?? TimeFormat.Iso().Parse(startText))?.Seconds
+            ?? throw new CommandException(ExitCode.Usage, $"--flight-start is {Diagnostic.Quote(startText)}; write a "
+                + "time such as 2021-05-19 or 2021-05-19T13:05:00Z, or Unix time");
 
         var flight = FlightEstimate.Compute(reader.ReadDepths(path) ?? throw new CommandException(problems), start);
         CommonOptions.Require(flight.HasEnoughData,

@@ -142,7 +142,7 @@ internal sealed class OptionQuoteFile
     /// <summary>Reads the current row. Its numbers have no meaning if an error is reported.</summary>
     private OptionQuoteRow ReadRow()
     {
-        var expiry = _selection.ReadTime(Expiry);
+        var expiry = _file.Time(Expiry);
         var years = (expiry - _selection.Time) / Tick.SecondsPerYear;
         if (years <= 0)
         {

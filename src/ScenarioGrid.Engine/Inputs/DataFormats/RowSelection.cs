@@ -21,8 +21,6 @@ internal sealed class RowSelection
     private readonly DataFileKeys _keys;
     private readonly ColumnFile _file;
     private readonly Label[] _labels;
-    private readonly TimeFormat _iso = TimeFormat.Iso();
-    private readonly TimeFormat _unix = TimeFormat.Candidates(null)[0];
     private readonly double _from = double.NegativeInfinity;
     private readonly double _until = double.PositiveInfinity;
     private int _selectedCount;
@@ -45,7 +43,7 @@ internal sealed class RowSelection
             return;
         }
 
-        if (_iso.Parse(text) is not { } time)
+        if (TimeFormat.Iso().Parse(text) is not { } time)
         {
             keys.Error(TimeKey, "TIME_FORMAT", $"time is {Diagnostic.Quote(text)}; write a day such as 2026-05-21, or "
                 + "an instant such as 2026-05-21T10:04:10Z");
@@ -80,11 +78,6 @@ internal sealed class RowSelection
         var label = Array.Find(_labels, label => label.Column == column)!;
         return label.Wanted ?? label.Found.Min ?? "";
     }
-
-    /// <summary>Returns an ISO 8601 or Unix time in the current row, or null after reporting an error.</summary>
-    public double? ReadTime(FileColumn column) =>
-        (_iso.Parse(_file.Text(column)) ?? _unix.Parse(_file.Text(column)))?.Seconds
-        ?? _file.InvalidTime(column, "TIME_FORMAT", "write a time such as 2026-05-21T10:04:10Z");
 
     /// <summary>Reports an empty or ambiguous selection after the last row. Returns true without errors.</summary>
     public bool Validate()
@@ -127,7 +120,7 @@ internal sealed class RowSelection
 
     private bool IsInPeriod()
     {
-        Time = _file.Has(TimeColumn) ? ReadTime(TimeColumn) ?? double.NaN : 0;
+        Time = _file.Has(TimeColumn) ? _file.Time(TimeColumn) ?? double.NaN : 0;
         return Time >= _from && Time < _until;
     }
 

@@ -35,16 +35,13 @@ public static class TransferReader
 
     private static TransferRecord? ReadRows(ColumnFile file)
     {
-        var unix = TimeFormat.Unix();
-        var iso = TimeFormat.Iso();
         var transfers = new List<Transfer>();
         while (file.Read())
         {
-            var text = file.Text(Time);
-            var time = (unix.Parse(text) ?? iso.Parse(text))?.Seconds;
-            if (time is not >= MinTime)
+            var time = file.Time(Time);
+            if (time < MinTime)
             {
-                file.InvalidTime(Time, "INVALID_TIME", "write it like 2024-03-01T14:30Z or as Unix time, after 2008");
+                file.Invalid(Time, "OUT_OF_RANGE", "a time before 2009 is a placeholder; correct or delete the row");
             }
 
             var amount = file.NonNegative(Amount);

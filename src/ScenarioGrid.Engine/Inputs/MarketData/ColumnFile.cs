@@ -23,8 +23,12 @@ public sealed class ColumnFile : IDisposable
     public const int DefaultMaxRows = 5_000_000;
 
     private readonly DiagnosticBag _problems;
+    private readonly HeaderRank _rankHeader;
+    private readonly TimeFormat _iso = TimeFormat.Iso();
+    private readonly Dictionary<FileColumn, TimeFormat?> _timeFormats = [];
     private readonly int _errorsBefore;
     private readonly int _maxRows;
+    private string _path = "";
     private Stream? _stream;
     private IEnumerator<SourceRow>? _rows;
     private FileHeader? _header;
@@ -35,9 +39,10 @@ public sealed class ColumnFile : IDisposable
     private int _rowCount;
     private bool _isUnreadable;
 
-    private ColumnFile(string name, DiagnosticBag problems, int maxRows)
+    private ColumnFile(string name, HeaderRank rankHeader, DiagnosticBag problems, int maxRows)
     {
         Name = name;
+        _rankHeader = rankHeader;
         _problems = problems;
         _errorsBefore = problems.Count;
         _maxRows = maxRows;
@@ -67,10 +72,12 @@ public sealed class ColumnFile : IDisposable
         string path, string name, IReadOnlyList<FileColumn> columns, DiagnosticBag problems,
         ColumnNames? names = null, int maxRows = DefaultMaxRows)
     {
-        var file = new ColumnFile(name, problems, maxRows);
+        names ??= new ColumnNames();
+        var file = new ColumnFile(
+            name, head => new FileHeader(name, head[0], names, problems).Rank(columns), problems, maxRows);
         try
         {
-            if (file.ReadHeader(path, columns, names ?? new ColumnNames()))
+            if (file.ReadHeader(path, columns, names))
             {
                 return file;
             }
@@ -195,6 +202,34 @@ public sealed class ColumnFile : IDisposable
             : value;
     }
 
+    /// <summary>Returns the time in a cell in seconds since 1970, or reports an error and returns null.</summary>
+    /// <remarks>A time without an offset is in UTC. Dates that are ambiguous in the whole column are one error.
+    /// </remarks>
+    public double? Time(FileColumn column)
+    {
+        var text = Text(column);
+        if (IsBlank(text))
+        {
+            return Missing<double?>(column);
+        }
+
+        if (_iso.Parse(text) is { } time)
+        {
+            return time.Seconds;
+        }
+
+        if (!_timeFormats.TryGetValue(column, out var format))
+        {
+            format = DetectTimeFormat(column);
+            _timeFormats.Add(column, format);
+        }
+
+        const string Advice = "write a time such as 2024-03-01T14:30Z, and use one format in the whole column";
+        return format is null
+            ? null
+            : format.Parse(text)?.Seconds ?? Invalid(column, "TIME_FORMAT", TimeFormat.Explain(text, Advice));
+    }
+
     /// <summary>Reports an error in the current row.</summary>
     /// <param name="column">The column, or null if the error concerns the whole row.</param>
     /// <param name="code">The stable code.</param>
@@ -219,10 +254,6 @@ public sealed class ColumnFile : IDisposable
         return null;
     }
 
-    /// <summary>Reports a cell that is no time, like <see cref="Invalid"/>, and names rounding as its cause.</summary>
-    public double? InvalidTime(FileColumn column, string code, string advice) =>
-        Invalid(column, code, TimeFormat.Explain(Text(column), advice));
-
     public void Dispose()
     {
         _rows?.Dispose();
@@ -237,9 +268,9 @@ public sealed class ColumnFile : IDisposable
 
     private bool ReadHeader(string path, IReadOnlyList<FileColumn> columns, ColumnNames names)
     {
-        var resolved = RealPath.Resolve(path);
-        _stream = PriceFile.Open(resolved, Name);
-        var source = PriceFile.CreateRowSource(Name, _stream);
+        _path = RealPath.Resolve(path);
+        _stream = PriceFile.Open(_path, Name);
+        var source = PriceFile.CreateRowSource(Name, _stream, _rankHeader);
         _rows = source.ReadRows().GetEnumerator();
         if (!_rows.MoveNext())
         {
@@ -250,52 +281,63 @@ public sealed class ColumnFile : IDisposable
         }
 
         _row = _rows.Current;
-        _header = new FileHeader(Name, _row, names, _problems) { FindTitle = () => FindTitle(resolved) };
+        _header = new FileHeader(Name, _row, names, _problems);
         _headers = _header.Headers;
         _indices = _header.Match(columns) ?? [];
 
         if (source is CsvRows)
         {
-            _notation = new(() => ReadNotation(resolved, source.PrefersDecimalPoint));
+            _notation = new(() => ReadNotation(source.PrefersDecimalPoint));
         }
 
         // A file without the expected columns may be another file that contains secrets.
         if (source is CsvRows csv && _indices.Count > 0)
         {
-            _problems.AddSource(Name, error => csv.FindExcerpt(resolved, error));
+            _problems.AddSource(Name, error => csv.FindExcerpt(_path, error));
         }
 
         return !HasErrors;
     }
 
-    private string? FindTitle(string path)
+    /// <summary>Passes the rows below the header to a detection, which reads as few of them as it needs.</summary>
+    private void Reread(Action<IEnumerable<SourceRow>> examine)
     {
         try
         {
-            using var stream = PriceFile.Open(path, Name);
-            return TitleRow.Describe([.. PriceFile.CreateRowSource(Name, stream).ReadRows().Take(TitleRow.HeadRows)]);
-        }
-        catch (Exception e) when (IsFileError(e))
-        {
-            return null;
-        }
-    }
-
-    /// <summary>Reads the file again. Only a number with a comma or an ambiguous point requires this.</summary>
-    private NumberNotation ReadNotation(string path, bool prefersPoint)
-    {
-        var notation = new NumberNotation(prefersPoint);
-        try
-        {
-            using var stream = PriceFile.Open(path, Name);
-            notation.Examine(new CsvRows(Name, stream).ReadRows().Skip(1), _indices);
+            using var stream = PriceFile.Open(_path, Name);
+            examine(PriceFile.CreateRowSource(Name, stream, _rankHeader).ReadRows().Skip(1));
         }
         catch (Exception e) when (IsFileError(e))
         {
             // The main pass reports the error when it reaches it. The rows before it have given their evidence.
         }
+    }
 
+    /// <summary>Only a number with a comma or an ambiguous point requires this.</summary>
+    private NumberNotation ReadNotation(bool prefersPoint)
+    {
+        var notation = new NumberNotation(prefersPoint);
+        Reread(rows => notation.Examine(rows, _indices));
         return notation;
+    }
+
+    /// <summary>Returns the format of a column's times that are not in ISO 8601, or null after reporting an error.
+    /// </summary>
+    private TimeFormat? DetectTimeFormat(FileColumn column)
+    {
+        var formats = TimeFormat.Detect([Text(column)]);
+        Reread(rows =>
+        {
+            var cells = rows.Where(row => row.Count == _headers.Count).Select(row => row.Cell(_indices[column]));
+            formats = TimeFormat.Detect(cells.Where(cell => !IsBlank(cell) && _iso.Parse(cell) is null));
+        });
+        if (formats.Count > 1)
+        {
+            var names = string.Join(" or ", formats.Select(format => format.Name));
+            Invalid(column, "TIME_FORMAT", $"the dates of this column can be {names}; write them like 2024-03-01");
+        }
+
+        return formats is [var format] ? format : null;
     }
 
     private bool IsOverLimit()

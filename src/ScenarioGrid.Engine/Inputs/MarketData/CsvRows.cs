@@ -7,13 +7,16 @@ namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>The rows of a text file whose cells are separated by semicolons, tabs, commas or vertical bars.</summary>
 /// <remarks>Cells are quoted as in RFC 4180. The encoding is UTF-8 unless a byte order mark states otherwise. Rows of
-/// empty cells are skipped. So are the lines before the table that have no delimiter, or start with a URL.</remarks>
+/// empty cells are skipped, and so are the lines above the header.</remarks>
 /// <param name="file">The file's name for messages.</param>
 /// <param name="stream">The content, which must be seekable.</param>
 internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
 {
     /// <summary>The maximum length of a row in characters.</summary>
     public const int MaxRowLength = 16_384;
+
+    /// <summary>The number of rows with a delimiter among which the header is looked for.</summary>
+    private const int LeadingRows = 32;
 
     private const string QuoteAdvice = "put the whole cell in quotation marks, and write each mark inside it twice";
 
@@ -24,6 +27,10 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
 
     /// <summary>Whether the file may have a single column. No line is then taken for a title.</summary>
     public bool IsList { get; init; }
+
+    /// <summary>The reader's test of a header. Without it, the first row that has a delimiter starts the table.
+    /// </summary>
+    public HeaderRank? RankHeader { get; init; }
 
     public string RowName => "line";
 
@@ -37,8 +44,7 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
             yield break;
         }
 
-        var options = CreateOptions(_start?.Delimiter ?? ',') with { Unescape = true, Trim = SepTrim.Outer };
-        foreach (var (reader, line) in Scan(stream, options))
+        foreach (var (reader, line) in Scan(stream, CreateCellOptions(_start?.Delimiter ?? ',')))
         {
             if ((IsList || line >= _start!.Line) && ReadCells(reader.Current) is { } cells)
             {
@@ -76,6 +82,9 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
     private static SepReaderOptions CreateOptions(char delimiter) =>
         new(Sep.New(delimiter)) { HasHeader = false, DisableColCountCheck = true };
 
+    private static SepReaderOptions CreateCellOptions(char delimiter) =>
+        CreateOptions(delimiter) with { Unescape = true, Trim = SepTrim.Outer };
+
     /// <summary>Returns the cells, or null if all are empty, as a spreadsheet writes a row that was cleared.</summary>
     private static string[]? ReadCells(SepReader.Row row)
     {
@@ -88,33 +97,77 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
         return Array.TrueForAll(cells, cell => cell.Length == 0) ? null : cells;
     }
 
-    private static bool Separates(char delimiter, string row)
+    private static SourceRow Split((int Line, string Text) row, char delimiter)
     {
-        using var reader = CreateOptions(delimiter).FromText(row);
-        return reader.MoveNext() && reader.Current.ColCount > 1;
+        using var reader = CreateCellOptions(delimiter).FromText(row.Text);
+        var cells = (reader.MoveNext() ? ReadCells(reader.Current) : null) ?? [""];
+        return new SourceRow(row.Line, cells.Length, column => cells[column]);
     }
 
-    /// <summary>Finds the first row that has a delimiter. Where a row ends does not depend on the delimiter.</summary>
+    private static IEnumerable<char> FindDelimiters(string row) =>
+        Delimiters.Where(delimiter => row.Contains(delimiter) && Split((0, row), delimiter).Count > 1);
+
+    /// <summary>Returns true if a row has the header's width, is mostly filled, and has a number.</summary>
+    private static bool IsData(SourceRow row, SourceRow header)
+    {
+        var filled = Array.FindAll(row.ToArray(), cell => cell.Length > 0);
+        return row.Count == header.Count && 2 * filled.Length > row.Count && !filled[0].StartsWith('#')
+            && Array.Exists(filled, cell => (PriceText.Parse(cell, '.') ?? PriceText.Parse(cell, ',')) is not null);
+    }
+
+    /// <summary>Finds the first of the leading rows that has the highest rank, with its delimiter.</summary>
     private TableStart? FindStart()
     {
-        foreach (var (reader, line) in Scan(stream, CreateOptions(',')))
+        var leading = ReadLeadingRows();
+        if (leading.Count == 0)
         {
-            var row = reader.Current.ToString();
-
-            // UTF-16 without a byte order mark can be valid UTF-8.
-            if (row.Contains('\0', StringComparison.Ordinal))
-            {
-                throw CreateError(line, StrictText.Problem);
-            }
-
-            var index = Array.FindIndex(Delimiters, delimiter => row.Contains(delimiter) && Separates(delimiter, row));
-            if (index >= 0 && !Preamble().IsMatch(row) && !(IsList && row.StartsWith('#')))
-            {
-                return new TableStart(line, Delimiters[index]);
-            }
+            return null;
         }
 
-        return null;
+        var splits = Delimiters.ToDictionary(mark => mark, mark => leading.Select(row => Split(row, mark)).ToArray());
+        var starts = leading.SelectMany((row, index) => FindDelimiters(row.Text).Select(mark => (index, mark)));
+        var (first, delimiter) = starts.MaxBy(start => RankHeader?.Invoke(splits[start.mark][start.index..]) ?? 0);
+        var header = splits[delimiter][first];
+
+        // A sort in a spreadsheet can move the header down, and the rows above it must not be lost.
+        return splits[delimiter].Take(first).Where(row => IsData(row, header)).ToList() is [var data, ..]
+            ? throw CreateError(data.Number, $"seems to be data, but the header is in line {header.Number}; "
+                + "move the header to the top, or start this line with # if it is a comment")
+            : new TableStart(header.Number, delimiter);
+    }
+
+    /// <summary>Reads the first rows that have a delimiter. Where a row ends does not depend on the delimiter.</summary>
+    private List<(int Line, string Text)> ReadLeadingRows()
+    {
+        var rows = Scan(stream, CreateOptions(',')).Select(row => (row.Line, Text: row.Reader.Current.ToString()));
+        List<(int Line, string Text)> leading = [];
+        try
+        {
+            foreach (var (line, text) in rows)
+            {
+                // UTF-16 without a byte order mark can be valid UTF-8.
+                if (text.Contains('\0', StringComparison.Ordinal))
+                {
+                    throw CreateError(line, StrictText.Problem);
+                }
+
+                if (FindDelimiters(text).Any() && !Preamble().IsMatch(text) && !(IsList && text.StartsWith('#')))
+                {
+                    leading.Add((line, text));
+                }
+
+                if (leading.Count == LeadingRows)
+                {
+                    break;
+                }
+            }
+        }
+        catch (PriceFileException) when (leading.Count > 0)
+        {
+            // The reader reports a damaged row when it reaches it, after the errors of the rows before it.
+        }
+
+        return leading;
     }
 
     /// <summary>Returns the reader once for each row of a stream, positioned at that row, with its line.</summary>

@@ -20,8 +20,13 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
     /// <summary>The headers as the file spells them.</summary>
     public IReadOnlyList<string> Headers => _headers;
 
-    /// <summary>Returns the message of <see cref="TitleRow"/> for the file, or null.</summary>
-    public required Func<string?> FindTitle { get; init; }
+    /// <summary>Returns the number of columns that the row names, and more if they include all required ones.</summary>
+    public int Rank(IReadOnlyList<FileColumn> columns)
+    {
+        var named = columns.Where(column => _headers.Any(header => Matches(column, header))).ToList();
+        var isComplete = named.Count > 0 && !columns.Except(named).Any(IsRequired);
+        return named.Count + (isComplete ? columns.Count : 0);
+    }
 
     /// <summary>Returns the index of each column that the file has, or null if the header has errors.</summary>
     public Dictionary<FileColumn, int>? Match(IReadOnlyList<FileColumn> columns)
@@ -31,7 +36,7 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
         var unread = Enumerable.Range(0, _headers.Length)
             .Where(index => !_indices.ContainsValue(index) && !IsIgnored(_headers[index]))
             .ToList();
-        var required = missing.FindAll(column => !column.IsOptional || names.Headers.ContainsKey(column.Name));
+        var required = missing.FindAll(IsRequired);
         if (required.Count > 0)
         {
             var wanted = required.Select(column => names.Headers.GetValueOrDefault(column.Name, column.Name));
@@ -62,11 +67,6 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
     public void ReportMissing(string message, IEnumerable<FileColumn> columns)
     {
         var position = 1;
-        if (_indices.Count == 0 && FindTitle() is { } title)
-        {
-            message = $"no column is recognised, and {title}";
-        }
-
         foreach (var column in columns)
         {
             var bare = Array.FindIndex(_headers, header => IsBare(column, header));
@@ -111,6 +111,8 @@ internal sealed class FileHeader(string file, SourceRow row, ColumnNames names, 
             .Select((header, i) => i < MaxListed ? Diagnostic.Quote(header) : "...");
         return string.Join(", ", listed);
     }
+
+    private bool IsRequired(FileColumn column) => !column.IsOptional || names.Headers.ContainsKey(column.Name);
 
     private bool IsIgnored(string header) => names.Ignored.Any(ignored => AreEqual(ignored, header));
 

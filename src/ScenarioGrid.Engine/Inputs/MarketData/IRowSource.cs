@@ -12,6 +12,10 @@ internal readonly record struct SourceRow(int Number, int Count, Func<int, strin
     public string[] ToArray() => [.. Enumerable.Range(0, Count).Select(Cell)];
 }
 
+/// <summary>Returns how well the first of some rows serves a reader as its header, or 0 if it has none of the columns.
+/// </summary>
+internal delegate int HeaderRank(IReadOnlyList<SourceRow> head);
+
 /// <summary>A file of rows and columns, read as text.</summary>
 internal interface IRowSource
 {

@@ -8,6 +8,9 @@ namespace ScenarioGrid.Engine.Inputs.MarketData;
 /// and name a file that contains secrets.</remarks>
 internal sealed partial class PriceColumns
 {
+    /// <summary>The number of rows at the start of a table from which its columns are found.</summary>
+    public const int HeadRows = 4;
+
     /// <summary>Normalised names in order of preference. The start of a bar precedes names that can mean its end.
     /// </summary>
     private static readonly string[] TimeNames =
@@ -35,7 +38,7 @@ internal sealed partial class PriceColumns
 
     /// <summary>Finds the columns.</summary>
     /// <param name="file">The file's name for messages.</param>
-    /// <param name="head">The first rows. It has at least four, unless the file has fewer.</param>
+    /// <param name="head">The first rows, at least <see cref="HeadRows"/> unless the file has fewer.</param>
     /// <param name="options">The columns that the user has named.</param>
     /// <exception cref="PriceFileException">A column is missing or ambiguous.</exception>
     public PriceColumns(string file, IReadOnlyList<SourceRow> head, PriceFileOptions options)
@@ -84,6 +87,25 @@ internal sealed partial class PriceColumns
 
     /// <summary>The column that names the asset of each row, or null.</summary>
     public int? Symbol { get; }
+
+    private bool HasHeaderAboveTimes =>
+        HeaderRows > 0 && _firstRow.Count == Count && IsTime(GetTime(_firstRow), _options.DateFormat);
+
+    /// <summary>Returns 2 for a header that can be read, 1 for another row with a usual name, and otherwise 0.</summary>
+    /// <remarks>Data never starts a table below another row, which may be a header with a name such as volume.</remarks>
+    public static int Rank(IReadOnlyList<SourceRow> head, PriceFileOptions options)
+    {
+        var usualNames = TimeNames.Concat(CloseNames).Concat(SymbolNames);
+        var rank = head[0].ToArray().Select(Normalise).Intersect(usualNames).Any() ? 1 : 0;
+        try
+        {
+            return new PriceColumns("", head, options).HasHeaderAboveTimes ? 2 : rank;
+        }
+        catch (PriceFileException)
+        {
+            return rank;
+        }
+    }
 
     /// <summary>Returns the time of a row as text, joining separate columns for the date and the time of day.</summary>
     public string GetTime(SourceRow row) =>
@@ -256,9 +278,8 @@ internal sealed partial class PriceColumns
 
     private string ListColumns()
     {
-        var hasTimes = _firstRow.Count == Count && IsTime(GetTime(_firstRow), _options.DateFormat);
         var names = _names.Where(name => name.Length is > 0 and <= 32 && !name.Any(char.IsControl)).Distinct().Take(20);
-        return hasTimes && HeaderRows > 0 ? $" (columns: {string.Join(", ", names)})" : "";
+        return HasHeaderAboveTimes ? $" (columns: {string.Join(", ", names)})" : "";
     }
 
     private PriceFileException Error(string message) => new($"{_file}: {message}");

@@ -21,7 +21,8 @@ public static class PriceFile
         try
         {
             using var stream = Open(RealPath.Resolve(path), name);
-            return new PriceReader(name, CreateRowSource(name, stream), options).Read();
+            var rows = CreateRowSource(name, stream, head => PriceColumns.Rank(head, options));
+            return new PriceReader(name, rows, options).Read();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -30,10 +31,10 @@ public static class PriceFile
     }
 
     /// <summary>Returns the reader for the format that a file's name indicates.</summary>
-    internal static IRowSource CreateRowSource(string name, Stream stream) =>
+    internal static IRowSource CreateRowSource(string name, Stream stream, HeaderRank rankHeader) =>
         name.EndsWith(".parquet", StringComparison.OrdinalIgnoreCase)
             ? new ParquetRows(name, stream)
-            : new CsvRows(name, stream);
+            : new CsvRows(name, stream) { RankHeader = rankHeader };
 
     /// <summary>Opens a regular file of at most <see cref="MaxBytes"/> bytes.</summary>
     internal static FileStream Open(string resolvedPath, string name)

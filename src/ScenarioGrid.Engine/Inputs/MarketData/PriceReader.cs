@@ -23,19 +23,12 @@ internal sealed class PriceReader
         // Cells are decoded on demand, so the enumeration stays open while the columns are examined.
         using var rows = source.ReadRows().GetEnumerator();
         var head = new List<SourceRow>();
-        while (head.Count < TitleRow.HeadRows && rows.MoveNext())
+        while (head.Count < PriceColumns.HeadRows && rows.MoveNext())
         {
             head.Add(rows.Current);
         }
 
-        try
-        {
-            _columns = new PriceColumns(file, head, options);
-        }
-        catch (PriceFileException) when (TitleRow.Describe(head) is { } title)
-        {
-            throw new PriceFileException(ConversionGuide.AppendTo($"{file}: {title}"));
-        }
+        _columns = new PriceColumns(file, head, options);
     }
 
     /// <summary>Reads the bars in the requested period.</summary>
@@ -106,23 +99,7 @@ internal sealed class PriceReader
 
     private TimeFormat DetectTimeFormat()
     {
-        var candidates = TimeFormat.Candidates(_options.DateFormat);
-        var rows = 0;
-        var isAmbiguous = false;
-        foreach (var row in ReadDataRows())
-        {
-            var text = _columns.GetTime(row);
-            candidates.RemoveAll(format => format.Parse(text) is null);
-            if (candidates.Count <= 1)
-            {
-                return candidates.Count == 1 ? candidates[0] : throw InvalidTime(row);
-            }
-
-            rows++;
-            isAmbiguous |= candidates.DistinctBy(format => format.Parse(text)).Count() > 1;
-        }
-
-        if (rows == 0)
+        if (!ReadDataRows().Any())
         {
             throw new PriceFileException(_options.Symbol is { } symbol
                 ? $"{_file}: no row has the symbol '{symbol}' and a price"
@@ -130,10 +107,11 @@ internal sealed class PriceReader
                     + "name another column with the option close");
         }
 
-        return isAmbiguous
-            ? throw new PriceFileException($"{_file}: the dates are ambiguous; set the option dateFormat to "
-                + string.Join(" or ", candidates.Select(format => format.Name)))
-            : candidates[0];
+        var formats = TimeFormat.Detect(ReadDataRows().Select(_columns.GetTime), _options.DateFormat);
+        return formats is [var format]
+            ? format
+            : throw new PriceFileException($"{_file}: the dates are ambiguous; set the option dateFormat to "
+                + string.Join(" or ", formats.Select(candidate => candidate.Name)));
     }
 
     private char DetectDecimalMark()

@@ -21,6 +21,9 @@ public sealed partial class TimeFormat
     /// <summary>2100-01-01.</summary>
     private const double MaxSeconds = 4_102_444_800;
 
+    /// <summary>The number of cells that fit no format after which a column is not examined further.</summary>
+    private const int MaxInvalidCells = 100;
+
     private const DateTimeStyles Styles = DateTimeStyles.AdjustToUniversal | DateTimeStyles.AllowWhiteSpaces;
 
     private static readonly string[] DatePatterns =
@@ -57,11 +60,11 @@ public sealed partial class TimeFormat
     public static TimeFormat Iso() => WithClock(DatePatterns[0]);
 
     /// <summary>Returns the format of Unix times, whose unit follows from their size.</summary>
-    internal static TimeFormat Unix() => new(UnixNames[0], []);
+    public static TimeFormat Unix() => new(UnixNames[0], []);
 
     /// <summary>Returns the formats that a file may have.</summary>
     /// <param name="dateFormat">The user's choice, or null for all formats that are detected.</param>
-    public static List<TimeFormat> Candidates(string? dateFormat)
+    internal static List<TimeFormat> Candidates(string? dateFormat)
     {
         if (dateFormat is null)
         {
@@ -71,6 +74,26 @@ public sealed partial class TimeFormat
 
         var unit = Array.IndexOf(UnixNames, dateFormat);
         return [unit >= 0 ? new TimeFormat(dateFormat, [], UnitsPerSecond[unit]) : WithClock(dateFormat)];
+    }
+
+    /// <summary>Returns the format of a column, or several formats if they read some of its cells differently.</summary>
+    /// <remarks>A cell that fits no format decides nothing. The caller reports it when it parses the column.</remarks>
+    /// <param name="cells">The cells. They are read only until one format remains, which is usually at the first.</param>
+    /// <param name="dateFormat">The user's choice, or null.</param>
+    internal static List<TimeFormat> Detect(IEnumerable<string> cells, string? dateFormat = null)
+    {
+        var formats = Candidates(dateFormat);
+        var invalidCells = 0;
+        var isAmbiguous = false;
+        foreach (var cell in cells.TakeWhile(_ => formats.Count > 1 && invalidCells < MaxInvalidCells))
+        {
+            var fitting = formats.FindAll(format => format.Parse(cell) is not null);
+            invalidCells += fitting.Count == 0 ? 1 : 0;
+            formats = fitting.Count == 0 ? formats : fitting;
+            isAmbiguous |= fitting.DistinctBy(format => format.Parse(cell)).Count() > 1;
+        }
+
+        return isAmbiguous ? formats : formats[..1];
     }
 
     /// <summary>Returns the time in a cell, or null if the cell does not have this format.</summary>
@@ -88,7 +111,7 @@ public sealed partial class TimeFormat
     }
 
     /// <summary>Returns the cause for which a cell is no time if it was rounded, and otherwise the advice.</summary>
-    public static string Explain(string text, string advice) => IsRounded(text)
+    internal static string Explain(string text, string advice) => IsRounded(text)
         ? "the time has been rounded to six digits, as a spreadsheet saves a long number, and can be hours off; "
             + "export the data again with all digits, or with dates"
         : advice;

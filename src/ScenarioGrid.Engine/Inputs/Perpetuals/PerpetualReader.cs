@@ -7,6 +7,10 @@ namespace ScenarioGrid.Engine.Inputs.Perpetuals;
 /// <summary>The reader of the rows of a file of perpetual positions. It checks each row on its own.</summary>
 internal sealed class PerpetualReader
 {
+    /// <summary>Hyperliquid's header. It is the equity of an isolated position, but only a requirement of a cross one.
+    /// </summary>
+    private const string MarginUsed = "marginUsed";
+
     private static readonly FileColumn Market =
         new("market", "coin", "symbol", "instrumentName") { IsOptional = true };
     private static readonly FileColumn EntryPrice = new("entryPrice", "entryPx", "averagePrice") { IsInDollars = true };
@@ -15,7 +19,7 @@ internal sealed class PerpetualReader
     private static readonly FileColumn Collateral =
         new("collateral", "collateralUsd", "margin") { IsOptional = true, IsInDollars = true };
 
-    private static readonly FileColumn Equity = new("equity", "marginUsed") { IsOptional = true, IsInDollars = true };
+    private static readonly FileColumn Equity = new("equity", MarginUsed) { IsOptional = true, IsInDollars = true };
     private static readonly FileColumn AccountValue = new("accountValue") { IsOptional = true, IsInDollars = true };
     private static readonly FileColumn MarginMode = new("marginMode", "leverageType") { IsOptional = true };
 
@@ -51,6 +55,12 @@ internal sealed class PerpetualReader
 
     /// <summary>True if tiers and a liquidation price can give the equity of an isolated position.</summary>
     private bool DerivesEquity => _options.Markets is not null && _file.Has(Liquidation) && _file.Has(MarginMode);
+
+    private bool EquityNeedsMode =>
+        FileHeader.AreEqual(_file.Header(Equity), MarginUsed) && !_options.Columns.Headers.ContainsKey(Equity.Name);
+
+    private string ModeAdvice => $"{_file.Header(Equity)} is the equity only of an isolated position. Write cross or "
+        + "isolated in the column marginMode, and give cross positions their account's equity as accountValue";
 
     /// <summary>Returns the open positions of all markets, or null after reporting at least one error.</summary>
     public static List<PerpetualFileRow>? Read(
@@ -90,6 +100,11 @@ internal sealed class PerpetualReader
         {
             _file.ReportMissing("the header lacks 'collateral' (before unrealised profit), 'equity' "
                 + "(after it) or 'accountValue' (cross margin). " + _options.Columns.Advice);
+        }
+
+        if (EquityNeedsMode && !_file.Has(MarginMode))
+        {
+            _file.ReportMissing($"the header lacks 'marginMode'; {ModeAdvice}");
         }
 
         if (!_file.Has(MarkPrice) && !_file.Has(PositionCells.Notional) && _options.MarkPrice is null)
@@ -238,6 +253,9 @@ internal sealed class PerpetualReader
         {
             case (true, false, false):
                 return (Backing.Collateral, _file.NonNegative(Collateral));
+            case (false, true, false) when mode != "ISOLATED" && EquityNeedsMode:
+                _file.Error(MarginMode, "MARGIN", $"the margin mode is empty; {ModeAdvice}");
+                return (default, null);
             case (false, true, false):
                 return (Backing.Equity, _file.Number(Equity));
             case (false, false, true):

@@ -53,8 +53,8 @@ public sealed class TransferFileTests : IDisposable
     [Theory]
     [InlineData(Rows + "2030-01-03,-5", "NEGATIVE_VALUE", 5)]
     [InlineData(Rows + "2030-01-03,5e18", "OUT_OF_RANGE", 5)]
-    [InlineData("yesterday,5\n" + Rows, "INVALID_TIME", 2)]
-    [InlineData("1970-01-01,5\n" + Rows, "INVALID_TIME", 2)]
+    [InlineData("yesterday,5\n" + Rows, "TIME_FORMAT", 2)]
+    [InlineData("1970-01-01,5\n" + Rows, "OUT_OF_RANGE", 2)]
     [InlineData("2030-01-03,0", "EMPTY_FILE", 2)]
     [InlineData("", "EMPTY_FILE", 1)]
     public async Task A_bad_record_gets_one_message_with_its_file_and_line(string rows, string code, int line)
