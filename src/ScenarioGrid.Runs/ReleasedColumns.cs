@@ -26,7 +26,7 @@ internal static class ReleasedColumns
             return null;
         }
 
-        if (CampaignFile.Bind(root, inputs.Text, catalog, problems, inputs.Tables) is { } campaign)
+        if (CampaignFile.BindWithRepeats(root, inputs.Text, catalog, problems, inputs.Tables) is { } campaign)
         {
             return campaign;
         }
@@ -40,7 +40,8 @@ internal static class ReleasedColumns
             .Select(problem => (problem.Line, problem.Column)).ToHashSet();
         var paths = ListEntries(root).Where(entry => unknown.Contains((entry.Line, entry.Column)))
             .Select(entry => entry.Value.Path);
-        return CampaignFile.Bind(root.Without([.. paths]), inputs.Text, catalog, new DiagnosticBag(), inputs.Tables);
+        return CampaignFile.BindWithRepeats(
+            root.Without([.. paths]), inputs.Text, catalog, new DiagnosticBag(), inputs.Tables);
     }
 
     /// <summary>Returns the columns of a campaign's results, or null if they do not have the recorded layout.</summary>

@@ -15,6 +15,9 @@ public sealed record SweepColumns(IReadOnlyList<SettingColumn> Settings, Design 
     /// <inheritdoc cref="Sweep.Only"/>
     public IReadOnlyList<long>? Only { get; init; }
 
+    /// <inheritdoc cref="Sweep.Replacements"/>
+    public IReadOnlyDictionary<long, long>? Replacements { get; init; }
+
     /// <inheritdoc cref="Sweep.Presets"/>
     public IReadOnlyList<Preset> Presets { get; init; } = [];
 
@@ -24,12 +27,13 @@ public sealed record SweepColumns(IReadOnlyList<SettingColumn> Settings, Design 
     /// <summary>Returns the sweep, whose axes belong to no scenario.</summary>
     public Sweep ToSweep() => new([.. Settings.Select(setting => setting.ToAxis())], Design, Points)
     {
-        ExtraCells = ExtraCells, Only = Only, Presets = Presets,
+        ExtraCells = ExtraCells, Only = Only, Replacements = Replacements, Presets = Presets,
     };
 
     internal static SweepColumns From(Sweep sweep, long? current) =>
         new([.. sweep.Axes.Select(SettingColumn.FromAxis)], sweep.Design, sweep.Points)
         {
-            ExtraCells = sweep.ExtraCells, Only = sweep.Only, Presets = sweep.Presets, Current = current,
+            ExtraCells = sweep.ExtraCells, Only = sweep.Only, Replacements = sweep.Replacements,
+            Presets = sweep.Presets, Current = current,
         };
 }

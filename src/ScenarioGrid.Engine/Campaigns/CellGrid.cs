@@ -4,7 +4,7 @@ namespace ScenarioGrid.Engine.Campaigns;
 /// The mapping from a cell number to its configuration, with one value per axis. Cells are computed on demand.
 /// </summary>
 /// <remarks>
-/// On a grid, the last axis varies fastest. In a sampled design, a point depends only on its index and the campaign
+/// On a grid, the last axis varies fastest. In a sampled design, a point depends on its index and the campaign's
 /// seed. Extra cells for presets and the current configuration are numbered after those of the design.
 /// </remarks>
 public sealed class CellGrid
@@ -74,9 +74,7 @@ public sealed class CellGrid
 
         for (var axis = 0; axis < settings.Length; axis++)
         {
-            settings[axis] = Axes[axis].IsSwept
-                ? Axes[axis].At(_points!.Coordinate(cell, axis))
-                : Axes[axis].Value(0);
+            settings[axis] = Axes[axis].IsSwept ? GetSampledValue(cell, axis) : Axes[axis].Value(0);
         }
 
         return settings;
@@ -127,6 +125,11 @@ public sealed class CellGrid
 
         return (int)(cell % Axes[axis].Levels);
     }
+
+    private double GetSampledValue(long point, int axis) =>
+        _sweep.Replacements?.TryGetValue(point, out var combination) == true
+            ? DistinctSample.GetValue(SweptAxes, combination, axis)
+            : Axes[axis].At(_points!.Coordinate(point, axis));
 
     private double GetLevel(int axis, int level)
     {

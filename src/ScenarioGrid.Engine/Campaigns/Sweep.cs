@@ -45,6 +45,12 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
     /// </summary>
     public IReadOnlyList<long>? Only { get; init; }
 
+    /// <summary>
+    /// The points of a sample that would repeat an earlier one, each with the number of the combination of values that
+    /// takes its place. It is null if there are none.
+    /// </summary>
+    public IReadOnlyDictionary<long, long>? Replacements { get; init; }
+
     /// <summary>True if the file has a preset named "proposal" that <see cref="Only"/> leaves out.</summary>
     public bool OmitsProposal { get; init; }
 

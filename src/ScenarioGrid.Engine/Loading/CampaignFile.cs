@@ -55,7 +55,17 @@ public static class CampaignFile
 
     /// <summary>Binds a parsed tree, which may include overrides. Returns null after reporting an error.</summary>
     public static Campaign? Bind(
-        SpecNode root, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables = null)
+        SpecNode root, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables = null) =>
+        Bind(root, text, catalog, problems, tables, keepsRepeats: false);
+
+    /// <summary>Binds a campaign with every point of its sample, as the runs of 0.1.0 number their results.</summary>
+    public static Campaign? BindWithRepeats(
+        SpecNode root, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables) =>
+        Bind(root, text, catalog, problems, tables, keepsRepeats: true);
+
+    private static Campaign? Bind(
+        SpecNode root, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet? tables,
+        bool keepsRepeats)
     {
         if (root is not SpecMap map)
         {
@@ -82,7 +92,7 @@ public static class CampaignFile
         try
         {
             return problems.StopAfterManyErrors(
-                () => BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty));
+                () => BindMap(expanded, storedText, catalog, problems, tables ?? TableSet.Empty, keepsRepeats));
         }
         catch (StateSizeException state)
         {
@@ -93,7 +103,7 @@ public static class CampaignFile
     }
 
     private static Campaign? BindMap(
-        SpecMap map, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet tables)
+        SpecMap map, string text, ComponentCatalog catalog, DiagnosticBag problems, TableSet tables, bool keepsRepeats)
     {
         var keys = new KeyReader(problems);
         keys.CheckKnown(map, Keys, FindPlace);
@@ -103,7 +113,7 @@ public static class CampaignFile
         var clock = new GridBinder(scenario, keys, values);
         var system = new ScenarioBinder(catalog, keys, values, tables).Read(scenario, map);
         BaseValueDefaults.Apply(map, system, values);
-        var (sweep, current) = ReadSweep(map, system, keys, values);
+        var (sweep, current) = ReadSweep(map, system, keys, values, keepsRepeats);
         var measures = new MeasureBinder(system, keys, values, clock.ProvisionalGrid.Horizon);
         measures.Sums.Read(keys.OptionalMap(map, "measures"));
         var costs = measures.Sums.ReadCosts(keys.OptionalMap(map, "costs"));
@@ -150,7 +160,7 @@ public static class CampaignFile
             Crises = system.Crises,
             NamedCases = system.NamedCases,
             Correlations = system.Correlations,
-            Sweep = sweep,
+            Sweep = keepsRepeats ? sweep : DistinctSample.ReplaceRepeats(sweep, (ulong)seed),
             StressCases = stressCases,
             Assumptions = assumptions,
             Current = current,
@@ -224,7 +234,7 @@ public static class CampaignFile
     }
 
     private static (Sweep Sweep, long? Current) ReadSweep(
-        SpecMap map, BoundScenario system, KeyReader keys, ValueReader values)
+        SpecMap map, BoundScenario system, KeyReader keys, ValueReader values, bool keepsRepeats)
     {
         // A proposal is judged even if no objective ranks it, so it may also set only decision variables.
         var hasProposal = map.TryGet("presets", out var presets) && presets is SpecMap named
@@ -233,8 +243,9 @@ public static class CampaignFile
             && goals is not SpecMap { Entries.Count: 0 } && ObjectiveBinder.CanRank(goals));
         var sweeps = new SweepBinder(system, keys, values);
         var section = keys.OptionalMap(map, "sweep");
-        var (sweep, current) = new PresetBinder(system, keys, values).Read(
-            map, sweeps.Read(section, needsDecisions), needsDecisions);
+        var written = sweeps.Read(section, needsDecisions);
+        var design = keepsRepeats || keys.Problems.HasErrors ? written : DistinctSample.Limit(written);
+        var (sweep, current) = new PresetBinder(system, keys, values).Read(map, design, needsDecisions);
         sweep = new SettingAnnotationBinder(system, keys, values).Read(map, sweep);
         CapFillDefaults.ApplyToWritten(system);
         CapFillDefaults.ApplyToVaried(sweep.Axes, system, keys.Problems);

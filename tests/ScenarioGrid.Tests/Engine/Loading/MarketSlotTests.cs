@@ -1,6 +1,6 @@
+using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 
 namespace ScenarioGrid.Tests.Engine.Loading;
@@ -16,7 +16,8 @@ public sealed class MarketSlotTests
     [InlineData(Token, "price", "twap")]
     [InlineData(Token, "price", "median")]
     [InlineData("{kind: principal-token-market, underlying: PRICE}", "price", "feed")]
-    [InlineData("{kind: insurance-fund, market: PRICE, tokenShare: 100 %, covered: [lender]}", "funds", "feed")]
+    [InlineData("{kind: insurance-fund, market: PRICE, capital: 1M USD, tokenShare: 100 %, covered: [lender]}",
+        "funds", "feed")]
     public void An_oracle_in_the_slot_of_a_market_hides_no_fall(string holder, string measure, string oracle)
     {
         var calm = Measure(Load(holder.Replace("PRICE", "eth"), measure, fall: 0));
@@ -47,8 +48,9 @@ public sealed class MarketSlotTests
     [Fact]
     public void Every_slot_that_quotes_or_owes_in_a_token_takes_its_market()
     {
-        var slots = new ComponentCatalog(BuiltInComponents.Assembly).Kinds.SelectMany(kind => kind.Slots
-            .Where(slot => slot.Name is "quoteMarket" or "borrowed").Select(slot => (Kind: kind, slot.Name))).ToList();
+        var slots = BuiltInComponents.Catalog.Components.Values
+            .SelectMany(kind => kind.Slots.Where(slot => slot.Name is "quoteMarket" or "borrowed")
+                .Select(slot => (Kind: kind, slot.Name))).ToList();
 
         Assert.NotEmpty(slots);
         Assert.All(slots, slot => Assert.True(slot.Kind.IsMarketSlot(slot.Name), $"{slot.Kind.Name}.{slot.Name}"));

@@ -53,7 +53,8 @@ public class NoLimitTests
     [Fact]
     public void A_sampled_design_does_not_interpolate_towards_none()
     {
-        var grid = Grid("sweep: {vaults.borrowCap: [1M USD, none], sample: {design: sobol, points: 8}}");
+        var grid = Grid("sweep: {vaults.borrowCap: [1M USD, none], twap.window: {from: 1m, to: 1h, steps: 2}, "
+            + "sample: {design: sobol, points: 8}}");
         var values = Enumerable.Range(0, 8).Select(cell => grid.Settings(cell)[0]);
         Assert.Equal([1e6, Quantity.None], values.Distinct().Order());
     }

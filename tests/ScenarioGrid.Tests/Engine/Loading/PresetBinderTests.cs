@@ -58,7 +58,7 @@ public class PresetBinderTests
 
     [Theory]
     [InlineData(Sweep, 6)]
-    [InlineData("sweep: {pool.fee: [5 bps, 30 bps], sample: {design: sobol, points: 16}}\n", 16)]
+    [InlineData("sweep: {pool.fee: {from: 5 bps, to: 30 bps, steps: 2}, sample: {design: sobol, points: 16}}\n", 16)]
     [InlineData("sweep: {pool.fee: {from: 30 bps, to: 5 bps, steps: 1001}}\n", 1001)]
     [InlineData("", 0)]
     public void A_current_configuration_outside_the_sweep_is_the_last_cell(string sweep, long cell)

@@ -47,11 +47,11 @@ public class CellRunnerTests
             problems.ToString(), StringComparison.Ordinal);
 
         var sampled = Read(Text("{path: 1, from: 5, to: 5}", 8)
-            + "sweep:\n  glitch.path: {from: 1, to: 10, steps: 10}\n  sample: {design: sobol, points: 64}\n");
+            + "sweep:\n  glitch.path: {from: 1, to: 10, steps: 10}\n  sample: {design: sobol, points: 9}\n");
         var cells = new ScenarioPlan(sampled).Cells;
-        var settings = Enumerable.Range(0, 64).Select(c => cells.Settings(c)[0]).ToList();
+        var settings = Enumerable.Range(0, 9).Select(c => cells.Settings(c)[0]).ToList();
         Assert.All(settings, s => Assert.Equal(s, Math.Round(s)));
-        Assert.Equal(Enumerable.Range(1, 10).Select(n => (double)n), settings.Distinct().Order());
+        Assert.Equal(9, Enumerable.Range(1, 10).Select(n => (double)n).Intersect(settings).Count());
     }
 
     private static CellResult Run(string glitch, int paths, int blockPaths)

@@ -119,23 +119,70 @@ public sealed class CsvRowsTests : IDisposable
     [InlineData("Report,,,,\nby Ann,,,,\n,,,,\n")]
     [InlineData("# Exported on Monday, 4 March\n")]
     [InlineData("Report; final\n")]
-    public void A_title_that_has_a_delimiter_is_named_as_the_cause(string title)
+    [InlineData("# ETH-USD, daily\nDate,2024-01-04\nTicker,ETH\n")]
+    [InlineData(",Prices,,,\n")]
+    [InlineData("# 1,2,3,4,5\n")]
+    public void A_title_above_the_header_changes_nothing(string title)
     {
         var path = Write($"{title}date,close,open,high,low\n{Bars}");
 
-        var error = Assert.Throws<PriceFileException>(() => PriceFile.Read(path, new()));
+        var bars = PriceFile.Read(path, new()).Rows;
 
-        Assert.Contains("line 1 seems to be a title", error.Message, StringComparison.Ordinal);
-        Assert.Null(ColumnFile.Open(path, "t.csv", [new("close")], _problems));
-        Assert.Contains("seems to be a title", Assert.Single(_problems.Sorted()).Message, StringComparison.Ordinal);
+        Assert.Equal([101, 103, 102], bars.Select(bar => bar.Close));
+        Assert.Equal([101, 103, 102], Read(path, new FileColumn("close"), (file, column) => file.Number(column)));
+        Assert.False(_problems.HasErrors);
     }
 
     [Fact]
-    public void A_header_with_other_names_is_not_called_a_title()
+    public void A_misspelt_header_below_a_title_is_reported_in_its_own_line()
     {
-        Assert.Null(ColumnFile.Open(Write("x,y\n1,2\n"), "t.csv", [A, B], _problems));
+        Assert.Null(ColumnFile.Open(Write("Report, final\na,c\n1,2\n"), "t.csv", [A, B], _problems));
 
-        Assert.DoesNotContain("title", Assert.Single(_problems.Sorted()).Message, StringComparison.Ordinal);
+        var error = Assert.Single(_problems.Sorted());
+        Assert.Equal((2, "MISSING_COLUMN"), (error.Line, error.Code));
+    }
+
+    [Fact]
+    public void Data_above_the_header_is_not_dropped()
+    {
+        var path = Write($"2023-12-31,100,100,101,99\ndate,close,open,high,low\n{Bars}");
+
+        var error = Assert.Throws<PriceFileException>(() => PriceFile.Read(path, new()));
+
+        Assert.Equal(1, error.Line);
+        Assert.Null(ColumnFile.Open(path, "t.csv", [new("close")], _problems));
+        Assert.Equal(1, Assert.Single(_problems.Sorted()).Line);
+    }
+
+    [Fact]
+    public void A_header_with_other_names_is_not_taken_for_a_title() => Assert.Throws<PriceFileException>(
+        () => PriceFile.Read(Write("when,volume\n2024-01-01,5\n2024-01-02,6\n2024-01-03,7\n2024-01-04,8\n"), new()));
+
+    [Theory]
+    [InlineData("3/1/2024 9:12", "3/25/2024 18:45")]
+    [InlineData("01/03/2024 09:12", "25/03/2024 18:45")]
+    [InlineData("01.03.2024 09:12", "25.03.2024 18:45")]
+    [InlineData("2024/03/01 09:12", "2024/03/25 18:45")]
+    [InlineData("1 Mar 2024 9:12 AM", "25 Mar 2024 6:45 PM")]
+    [InlineData("2024-03-01T09:12Z", "3/25/24 18:45")]
+    [InlineData("1709284320", "2024-03-25T19:45+01:00")]
+    public void A_column_of_times_has_any_format_of_price_files(string first, string second)
+    {
+        var times = Read(Write($"a,b\n{first},1\n{second},2\n"), A, (file, column) => file.Time(column));
+
+        Assert.Equal([1_709_284_320, 1_711_392_300], times);
+    }
+
+    [Theory]
+    [InlineData("3/1/2024,1\n3/2/2024,1\n3/4/2024,1", 2)]
+    [InlineData("noon,1\n3/2/2024,1\n3/25/2024,1", 2)]
+    [InlineData("3/2/2024,1\n3/25/2024,1\n26/3/2024,1", 4)]
+    public void Ambiguous_dates_or_one_wrong_date_are_one_error(string rows, int line)
+    {
+        Read(Write($"a,b\n{rows}\n"), A, (file, column) => file.Time(column));
+
+        var error = Assert.Single(_problems.Sorted(), problem => problem.Code != "UNKNOWN_COLUMN");
+        Assert.Equal((line, "TIME_FORMAT"), (error.Line, error.Code));
     }
 
     [Fact]
@@ -171,6 +218,18 @@ public sealed class CsvRowsTests : IDisposable
     {
         Assert.Equal([(2, "x"), (4, "y")], ListFile.Read(Write("# one; two\nx\n\n\"y\"\n")));
         Assert.Equal([(1, "x"), (3, "y")], ListFile.Read(Write("x,\"a \"\"b\"\",\nc\"\ny,d\n")));
+    }
+
+    private List<double?> Read(string path, FileColumn column, Func<ColumnFile, FileColumn, double?> readCell)
+    {
+        using var file = ColumnFile.Open(path, "t.csv", [column], _problems)!;
+        List<double?> values = [];
+        while (file.Read())
+        {
+            values.Add(readCell(file, column));
+        }
+
+        return values;
     }
 
     private string Write(string text)

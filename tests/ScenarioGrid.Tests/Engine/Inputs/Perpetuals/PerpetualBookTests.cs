@@ -52,6 +52,20 @@ public sealed class PerpetualBookTests : IDisposable
         Assert.Equal([new(1, -5, 2100)], accounts[1].Positions);
     }
 
+    [Theory]
+    [InlineData("", "", 1)]
+    [InlineData(",marginMode", ",", 2)]
+    [InlineData(",marginMode", ",cross", 2)]
+    [InlineData(",marginMode", ",isolated", null)]
+    public void The_used_margin_is_an_equity_only_if_the_position_is_isolated(string header, string mode, int? line)
+    {
+        var campaign = Load($"coin,szi,entryPx,markPx,margin_used{header}\nETH,-5,2000,2000,1500{mode}", "");
+
+        var errors = _problems.Sorted().Where(problem => problem.Message.Contains("accountValue"));
+        Assert.Equal(line, errors.SingleOrDefault()?.Line);
+        Assert.Equal(line is null ? 1500 : null, campaign is null ? null : (double?)GetBook(campaign).Accounts[0].Equity);
+    }
+
     [Fact]
     public void The_order_of_the_rows_does_not_change_the_table()
     {
