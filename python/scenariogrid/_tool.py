@@ -66,8 +66,11 @@ def stop(process: "subprocess.Popen[str]") -> None:
             stream.close()
 
 
-def call(arguments: Sequence[str], progress: ProgressCallback | None = None) -> Any:
-    """Runs a command to its end and returns its JSON output."""
+def call(arguments: Sequence[str], progress: ProgressCallback | None = None, *, tolerated: int = 0) -> Any:
+    """Runs a command to its end and returns its JSON output.
+
+    :param tolerated: An exit code that is no error if the command has written a result.
+    """
     command = [*arguments, "--output", "json", "--progress", "json"]
 
     # A large result would fill a pipe while standard error is still being read.
@@ -79,10 +82,11 @@ def call(arguments: Sequence[str], progress: ProgressCallback | None = None) -> 
         finally:
             stop(process)
 
-        if code not in _VERDICT_CODES:
-            raise ScenarioGridError("\n".join(messages) or f"the tool exited with {code}")
         output.seek(0)
-        return json.load(output)
+        result = output.read()
+        if code not in _VERDICT_CODES and not (code == tolerated and result):
+            raise ScenarioGridError("\n".join(messages) or f"the tool exited with {code}")
+        return json.loads(result)
 
 
 def _read_messages(process: "subprocess.Popen[str]", progress: ProgressCallback | None) -> list[str]:

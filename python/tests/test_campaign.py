@@ -1,6 +1,7 @@
 """Tests against the real tool, which SCENARIOGRID_TOOL names."""
 
 import json
+import math
 import os
 import select
 import subprocess
@@ -49,6 +50,79 @@ def test_a_what_if_equals_the_run_and_a_failing_verdict_is_a_result(campaign, tm
     assert (run.folder / "report.html").exists()
     assert sg.Run.open(run.folder) == sg.Run.open(run.folder.name, runs=tmp_path) == run
     assert run.configurations["price"][0] == campaign.what_if([{}], measures=["feed.price.mean"])["value"][0]
+
+
+def test_a_number_is_in_base_units(campaign):
+    measures = ["bridge.quorumLoss", "feed.price.mean"]
+    numbers = {"bridge.tvl": 5e6, "bridge.threshold": 7.0, "crash.fall": 1800, "eth.volatility": 0.5}
+    texts = {"bridge.tvl": "5M USD", "bridge.threshold": "7", "crash.fall": "30m", "eth.volatility": "50 %/yr"}
+
+    table = campaign.what_if([numbers, texts], measures=measures)
+
+    assert table["value"][0] == 5e6
+    assert list(table["value"][:2]) == list(table["value"][2:])
+
+
+@pytest.mark.parametrize("method", ["run", "balance"])
+def test_a_recommendation_can_be_given_back(tmp_path, method):
+    file = tmp_path / "bridge.yaml"
+    file.write_text("""
+version: 1
+campaign: bridge
+paths: 16
+scenario:
+  horizon: 1h
+  tick: 1h
+  instances:
+    bridge: {kind: multisig-bridge, limit: token-bucket, bucketCapacity: 5M USD, bucketRate: 200 USD/s, immutable: true}
+sweep: {bridge.bucketCapacity: [5M USD, 7M USD, 20M USD], bridge.detectionTime: [10m, 6h]}
+objectives: {loss: minimise bridge.quorumLoss}
+limits: [bridge.quorumLoss < 8M USD, bridge.annualLoss < 2M USD]
+""")
+    with sg.Campaign(file, progress=None) as campaign:
+        run = getattr(campaign, method)(runs=tmp_path)
+        table = campaign.what_if([run.recommendation], measures="bridge.quorumLoss")
+        proposed = campaign.run(run.recommendation, settings={"sweep": "{}", "scenario.horizon": 7200}, runs=tmp_path)
+
+    assert run.recommendation == {"bridge.bucketCapacity": 5e6, "bridge.detectionTime": 600}
+    assert run.title in repr(run)
+    assert table["value"][0] == proposed.limits["value"]["bridge.quorumLoss"] == pytest.approx(5.48e6)
+
+
+def test_an_unbounded_figure_and_a_missing_cap_are_infinite(tmp_path):
+    file = tmp_path / "cap.yaml"
+    file.write_text("""
+version: 1
+campaign: cap
+paths: 16
+scenario:
+  horizon: 1h
+  tick: 1h
+  instances:
+    eth: {kind: gbm-market}
+    pool: {kind: constant-product-venue, market: eth}
+    feed: {kind: push-feed, market: eth}
+    lender: {kind: cdp-lending, oracle: feed, router: pool}
+sweep: {lender.borrowCap: [1B USD, none]}
+measures: {idle: 3 % * lender.borrowCap, income: 1M USD - 3 % * lender.borrowCap}
+objectives: {idle: {report: idle.mean}, income: {report: income.mean}}
+""")
+    with sg.Campaign(file, progress=None) as campaign:
+        caps = campaign.run(runs=tmp_path).configurations["lender.borrowCap"]
+        table = campaign.what_if({"lender.borrowCap": caps})
+
+    assert list(caps) == [1e9, math.inf]
+    assert list(table["value"]) == pytest.approx([30e6, -29e6, math.inf, -math.inf])
+
+
+def test_the_example_of_the_readme_works_outside_a_clone(tmp_path):
+    example = (PACKAGE / "README.md").read_text().split("```python")[1].split("```")[0]
+    subprocess.run([*find_command(None), "init", "cap-increase"], cwd=tmp_path, check=True)
+
+    output = subprocess.check_output(
+        [sys.executable, "-c", example], cwd=tmp_path, env={**os.environ, "PYTHONPATH": str(PACKAGE)}, text=True)
+
+    assert "60000" in output
 
 
 def test_a_run_without_a_report_has_its_status_and_names_what_is_missing(campaign, tmp_path):

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.Json.Serialization;
 
 namespace ScenarioGrid.Engine.Diagnostics;
 
@@ -13,6 +14,10 @@ public sealed record Diagnostic(string File, int Line, int Column, string Code, 
 {
     /// <summary>Maximum length of input quoted in a message, in UTF-16 units.</summary>
     public const int MaxQuoteLength = 48;
+
+    /// <summary>The suffix that puts a number without a unit into base units, if such a number is the error.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? BaseUnit { get; init; }
 
     /// <summary>Formats the diagnostic as exactly one line: <c>FILE:LINE:COL: CODE: message</c>.</summary>
     public override string ToString() =>

@@ -39,12 +39,18 @@ public sealed class DiagnosticBag
     public void Add(ISourceLocation at, string code, string message) => Add(at.File, at.Line, at.Column, code, message);
 
     /// <summary>Adds an error, unless it is a duplicate or further errors at its location are suppressed.</summary>
-    public void Add(string file, int line, int column, string code, string message)
+    public void Add(string file, int line, int column, string code, string message) =>
+        Add(new Diagnostic(file, line, column, code, message));
+
+    /// <inheritdoc cref="Add(string, int, int, string, string)"/>
+    public void Add(Diagnostic error)
     {
-        if (!_suppressed.Contains(new Location(file, line, column)))
+        ArgumentNullException.ThrowIfNull(error);
+        var location = new Location(error.File, error.Line, error.Column);
+        if (!_suppressed.Contains(location))
         {
-            _errors.Add(new Diagnostic(file, line, column, code, message));
-            _errorLocations.Add(new Location(file, line, column));
+            _errors.Add(error);
+            _errorLocations.Add(location);
         }
 
         if (_stopsAtMaxErrors && _errors.Count >= MaxErrors)

@@ -21,6 +21,12 @@ internal sealed record WhatIfRowDocument(int Case, Dictionary<string, string> Se
 {
     public double? Value { get; init; }
 
+    /// <summary>True if the value is omitted because it is plus infinity, as an endless wait is.</summary>
+    public bool IsInfinite { get; init; }
+
+    /// <summary>True if the value is omitted because it is minus infinity.</summary>
+    public bool IsMinusInfinity { get; init; }
+
     /// <summary>The lower bound of the 95 % confidence interval.</summary>
     public double? Low { get; init; }
 
@@ -37,6 +43,8 @@ internal sealed record WhatIfRowDocument(int Case, Dictionary<string, string> Se
         new(row.Case, request.Cases[row.Case], row.Measure, row.Unit)
         {
             Value = IfFinite(row.Estimate.Value),
+            IsInfinite = double.IsPositiveInfinity(row.Estimate.Value),
+            IsMinusInfinity = double.IsNegativeInfinity(row.Estimate.Value),
             Low = IfFinite(row.Estimate.Low),
             High = IfFinite(row.Estimate.High),
             Paths = row.Estimate.Paths,

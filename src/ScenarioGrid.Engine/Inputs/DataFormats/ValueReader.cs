@@ -112,9 +112,10 @@ public sealed class ValueReader(DiagnosticBag problems)
             var symbol => $"; {Diagnostic.Quote(symbol)} is not a unit"
                 + Suggestion.UnitText(symbol, unit.Suffixes.Select(a => a.Suffix)),
         };
-        problems.Add(scalar.File, scalar.Line,
-            scalar.ColumnOf(Math.Min(quantity.UnitOffset, Math.Max(0, scalar.Text.Length - 1))), "UNIT",
-            $"{key} needs {unit.Name} like {unit.Example}{unknown}");
+        var column = scalar.ColumnOf(Math.Min(quantity.UnitOffset, Math.Max(0, scalar.Text.Length - 1)));
+        var message = $"{key} needs {unit.Name} like {unit.Example}{unknown}";
+        var baseUnit = quantity.Unit.Length == 0 ? unit.Suffixes.FirstOrDefault(a => a.Factor == 1).Suffix : null;
+        problems.Add(new Diagnostic(scalar.File, scalar.Line, column, "UNIT", message) { BaseUnit = baseUnit });
         return null;
     }
 
