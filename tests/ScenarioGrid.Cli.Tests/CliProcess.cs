@@ -17,7 +17,7 @@ internal sealed class CliProcess : IDisposable
 
     private CliProcess(ProcessStartInfo start)
     {
-        _process = Process.Start(start)!;
+        _process = ChildProcess.Start(start);
         _process.StandardInput.Close();
         _out = _process.StandardOutput.ReadToEndAsync();
         _reading = ReadErrorAsync();

@@ -259,11 +259,11 @@ public sealed class SiloProgramTests : IDisposable
 
     private Process Start(string[] flags)
     {
-        var silo = Process.Start(new ProcessStartInfo(
+        var silo = ChildProcess.Start(new ProcessStartInfo(
             "dotnet", [Path.Combine(AppContext.BaseDirectory, "ScenarioGrid.Silo.dll"), .. flags])
         {
             RedirectStandardError = true, RedirectStandardOutput = true, WorkingDirectory = _folder,
-        })!;
+        });
         _started.Add(silo.Id);
         return silo;
     }

@@ -9,6 +9,8 @@ namespace ScenarioGrid.Cli.DevCluster;
 /// <summary>Starts and stops background processes that outlive the CLI and its terminal.</summary>
 internal static class Daemon
 {
+    private const FileShare LogSharing = FileShare.ReadWrite | FileShare.Delete;
+
     private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Starts a program in a new session, so that Ctrl-C and closing the terminal do not affect it.</summary>
@@ -19,7 +21,19 @@ internal static class Daemon
     {
         try
         {
-            var pid = OperatingSystem.IsWindows() ? WindowsSpawn.Start(log, command) : PosixSpawn.Start(log, command);
+            // A stream moves its handle to the end of the file, which File.OpenHandle does not.
+            using var output = new FileStream(log, FileMode.Append, FileAccess.Write, LogSharing);
+            using var input = File.OpenNullHandle();
+            var pid = Process.StartAndForget(new ProcessStartInfo(command[0], command.Skip(1))
+            {
+                StartDetached = true,
+                StandardInputHandle = input,
+                StandardOutputHandle = output.SafeFileHandle,
+                StandardErrorHandle = output.SafeFileHandle,
+
+                // A script that reads this command's output would otherwise wait for as long as the cluster runs.
+                InheritedHandles = [],
+            });
             return ProcessStamp.Find(pid) ?? throw new CommandException(
                 ExitCode.Failed, $"{command[0]} exited immediately: {ReadLastLines(log)}");
         }

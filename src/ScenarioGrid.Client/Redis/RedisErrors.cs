@@ -1,3 +1,5 @@
+using System.Net.Sockets;
+using System.Security.Authentication;
 using ScenarioGrid.Client.Contracts;
 using StackExchange.Redis;
 
@@ -46,10 +48,22 @@ public static class RedisErrors
             or OperationCanceledException or IOException;
 
     /// <summary>Returns true if an exception, or any inner exception, reports a failed authentication.</summary>
-    public static bool IsAuthenticationFailure(Exception? e) => e is not null
+    /// <remarks>The client gives a failed TLS handshake the same type of failure.</remarks>
+    public static bool IsAuthenticationFailure(Exception? e) => e is not null && DescribeNetworkFault(e) is null
         && (e is RedisConnectionException { FailureType: ConnectionFailureType.AuthenticationFailure }
             || AuthenticationMarkers.Any(marker => e.Message.Contains(marker, StringComparison.Ordinal))
             || IsAuthenticationFailure(e.InnerException));
+
+    /// <summary>Returns a phrase for a rejected certificate or an unknown host, or null for any other cause.</summary>
+    public static string? DescribeNetworkFault(Exception? e) => e switch
+    {
+        null => null,
+        AuthenticationException => $"has a certificate that this machine does not accept ({Shorten(e.Message)})",
+        SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain } =>
+            "has a host name that does not resolve",
+        AggregateException all => all.InnerExceptions.Select(DescribeNetworkFault).OfType<string>().FirstOrDefault(),
+        _ => DescribeNetworkFault(e.InnerException),
+    };
 
     /// <summary>Converts a Redis error to the exception that callers of the job store handle.</summary>
     /// <param name="e">The error.</param>
@@ -60,6 +74,7 @@ public static class RedisErrors
         var (problem, remedy) = e switch
         {
             _ when isAuthenticationFailure => (AuthenticationFailed, PasswordRemedy),
+            _ when DescribeNetworkFault(e) is { } fault => (fault, UnreachableRemedy),
             RedisServerException => ($"returned an error: {Shorten(e.Message)}", FindRemedy(e.Message)),
             ObjectDisposedException => ("is closed to this silo", "The silo is stopping. Use another silo."),
             TimeoutException => ($"did not respond within {RedisOptions.OperationTimeoutMs} ms", UnreachableRemedy),

@@ -28,7 +28,7 @@ public static class RedisProbe
                 _ when RedisErrors.IsAuthenticationFailure(e) => RedisErrors.AuthenticationFailed,
                 _ when IsLoading(e) => "is loading its data",
                 RedisServerException => $"returned an error: {e.Message}",
-                _ => "does not respond",
+                _ => RedisErrors.DescribeNetworkFault(e) ?? "does not respond",
             };
         }
     }

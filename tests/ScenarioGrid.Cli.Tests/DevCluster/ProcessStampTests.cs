@@ -72,14 +72,22 @@ public class ProcessStampTests
         Assert.Equal(["/dev/null", log, log], streams);
     }
 
-    [Fact]
-    public void A_command_line_for_Windows_keeps_spaces_quotation_marks_and_backslashes()
+    [SkippableFact]
+    public async Task A_second_daemon_appends_to_the_log()
     {
-        var line = WindowsSpawn.FormatCommandLine([@"C:\My files\", "", @"a\""b"]);
+        Skip.IfNot(OperatingSystem.IsLinux(), "needs bash");
+        using var folder = new TempFolder();
+        File.WriteAllText(folder["log"], "the first start\n");
+        var logged = new TaskCompletionSource();
+        using var watcher = new FileSystemWatcher(folder.Path) { EnableRaisingEvents = true };
+        watcher.Created += (_, _) => logged.TrySetResult();
 
-        Assert.Equal("""
-            "C:\My files\\" "" "a\\\"b"
-            """, line);
+        var daemon = Daemon.Start(
+            folder["log"], ["bash", "-c", "echo out; echo error >&2; touch \"$0\"; exec sleep 600", folder["done"]]);
+        await logged.Task.WaitAsync(CliProcess.HangLimit);
+        await Daemon.StopAsync([daemon], CliProcess.HangLimit);
+
+        Assert.Equal(["the first start", "out", "error"], File.ReadAllLines(folder["log"]));
     }
 
     [Theory]

@@ -63,7 +63,7 @@ public sealed class RedisServer : IAsyncLifetime
     /// <summary>Starts the server with its existing data, and waits until it responds.</summary>
     public async Task StartAsync()
     {
-        _process = Process.Start(_isRedis ? Redis() : Garnet())!;
+        _process = ChildProcess.Start(_isRedis ? Redis() : Garnet());
         using var ticks = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         for (var left = MaxAttempts; left > 0 && !_process.HasExited; left--)
         {

@@ -1,3 +1,8 @@
+using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using ScenarioGrid.Client.Redis;
 using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Hosting.Redis;
@@ -51,6 +56,39 @@ public class RedisStartupWaitTests
         Assert.All(lines, l => Assert.Contains("rejects the user name or password", l, StringComparison.Ordinal));
         Assert.All(lines, l => Assert.DoesNotContain("canary", l, StringComparison.Ordinal));
         await server.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_rejected_certificate_is_not_called_a_wrong_password()
+    {
+        using var key = ECDsa.Create();
+        using var certificate = new CertificateRequest("CN=localhost", key, HashAlgorithmName.SHA256)
+            .CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(100));
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var serving = ServeAsync(listener, certificate);
+
+        var problem = await RedisProbe.FindProblemAsync(RedisOptions.Parse($"{listener.LocalEndpoint},ssl=true"));
+
+        listener.Stop();
+        await Record.ExceptionAsync(() => serving);
+        Assert.StartsWith("has a certificate", problem, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(SocketError.HostNotFound, "has a host name that does not resolve")]
+    [InlineData(SocketError.ConnectionRefused, null)]
+    public void An_unknown_host_is_told_from_a_closed_port(SocketError cause, string? expected) =>
+        Assert.Equal(expected, RedisErrors.DescribeNetworkFault(new IOException("", new SocketException((int)cause))));
+
+    private static async Task ServeAsync(TcpListener listener, X509Certificate2 certificate)
+    {
+        while (true)
+        {
+            using var client = await listener.AcceptTcpClientAsync();
+            await using var tls = new SslStream(client.GetStream());
+            await Record.ExceptionAsync(() => tls.AuthenticateAsServerAsync(certificate));
+        }
     }
 
     /// <summary>A clock on which every delay completes immediately and advances the time by 20 seconds.</summary>
