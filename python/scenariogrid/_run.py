@@ -81,7 +81,7 @@ class Run:
         They can be given back as a proposal or a case. ``report["recommendation"]`` has the action and its reason.
         """
         recommendation = self._whole["recommendation"]
-        return None if recommendation["action"] == "none" else _get_settings(recommendation)
+        return None if recommendation["action"] == "none" else dict(recommendation["parameters"])
 
     @property
     def limits(self) -> pd.DataFrame:
@@ -136,7 +136,7 @@ class Run:
             {
                 "cell": cell["cell"],
                 "name": cell["name"],
-                **_get_settings(cell),
+                **cell["parameters"],
                 **dict(zip(names, map(get_value, cell["objectives"] + cell["limits"]))),
                 "verdict": cell["verdict"],
                 "reason": cell["reason"],
@@ -153,8 +153,3 @@ def get_value(reading: Mapping[str, Any]) -> float:
     if reading.get("value") is None:
         return float("inf" if reading.get("isInfinite") else "nan")
     return float(reading["value"])
-
-
-def _get_settings(configuration: Mapping[str, Any]) -> dict[str, Any]:
-    """Returns the settings of a configuration. A cap that is not set is infinite."""
-    return {name: float("inf") if value is None else value for name, value in configuration["parameters"].items()}

@@ -89,7 +89,7 @@ limits: [bridge.quorumLoss < 8M USD, bridge.annualLoss < 2M USD]
     assert table["value"][0] == proposed.limits["value"]["bridge.quorumLoss"] == pytest.approx(5.48e6)
 
 
-def test_an_unbounded_figure_and_a_missing_cap_are_infinite(tmp_path):
+def test_an_unbounded_figure_is_infinite(tmp_path):
     file = tmp_path / "cap.yaml"
     file.write_text("""
 version: 1
@@ -111,7 +111,7 @@ objectives: {idle: {report: idle.mean}, income: {report: income.mean}}
         caps = campaign.run(runs=tmp_path).configurations["lender.borrowCap"]
         table = campaign.what_if({"lender.borrowCap": caps})
 
-    assert list(caps) == [1e9, math.inf]
+    assert list(caps) == [1e9, "none"]
     assert list(table["value"]) == pytest.approx([30e6, -29e6, math.inf, -math.inf])
 
 
