@@ -66,6 +66,16 @@ public sealed class StoredReport
         cell => cell.Value.FindCode<StatusReason>("reason")
             ?? StoredStatus.FindReason(cell.Value.FindText("verdict")) ?? StatusReason.Unfinished);
 
+    /// <summary>Returns the findings that keep the result open, and those that offer a limit.</summary>
+    public IEnumerable<OpenFinding> ListOpenFindings() =>
+        from json in Json.FindItems("findings")
+        let limit = json.FindText("missingLimit")
+        where json.FindText("topic") == "open" || limit is not null
+        select new OpenFinding(json.FindCode<FindingCode>("code"), json.FindText("text") ?? "")
+        {
+            Advice = json.FindText("advice") ?? "", MissingLimit = limit,
+        };
+
     /// <summary>Returns each limit of a configuration in its worst case. It is empty unless the report has it.
     /// </summary>
     public IReadOnlyList<StoredLimit> ListLimits(long cell) =>

@@ -31,7 +31,18 @@ public static class CampaignOverrides
 
     /// <summary>Returns a copy of a tree with overrides applied, or null after reporting a problem.</summary>
     public static SpecMap? Apply(
-        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems)
+        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems) =>
+        Apply(file, root, overrides, catalog, problems, keepsBaseValues: true);
+
+    /// <summary>Returns a copy of a tree as if its file had been edited, or null after reporting a problem.</summary>
+    /// <remarks>Unlike after an override, the parameters that default to a changed value follow it.</remarks>
+    internal static SpecMap? Overwrite(
+        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems) =>
+        Apply(file, root, overrides, catalog, problems, keepsBaseValues: false);
+
+    private static SpecMap? Apply(
+        string file, SpecMap root, IReadOnlyList<string> overrides, ComponentCatalog catalog, DiagnosticBag problems,
+        bool keepsBaseValues)
     {
         var changes = new Dictionary<string, SpecNode>(StringComparer.Ordinal);
         var synonyms = new ParameterSynonyms(root, catalog);
@@ -76,7 +87,7 @@ public static class CampaignOverrides
             return null;
         }
 
-        return (SpecMap)CopyWithChanges(changed, null, "", "", BaseValueDefaults.Preserve(root, changed, catalog));
+        return keepsBaseValues ? Copy(changed, BaseValueDefaults.Preserve(root, changed, catalog)) : changed;
     }
 
     /// <summary>Reports each override that "current" or the proposal hides, so that the verdict ignores it.</summary>

@@ -15,6 +15,7 @@ public sealed partial record InputSlider(decimal Min, decimal Max, decimal Step,
     private const double Reach = 3;
 
     private const int MinSteps = 50;
+    private const double Unbounded = 1e11;
 
     /// <summary>Creates the slider of a limit.</summary>
     internal static InputSlider? ForLimit(string text, double value) =>
@@ -24,7 +25,9 @@ public sealed partial record InputSlider(decimal Min, decimal Max, decimal Step,
     internal static InputSlider? ForParameter(string text, double value, ParameterInfo parameter, double swept = 0)
     {
         var reach = Math.Max(Reach * Math.Abs(value), double.IsFinite(swept) ? swept : 0);
-        var low = Math.Max(parameter.Low, -reach);
+
+        // A parameter of a formula declares no bounds, and a positive one is usually an amount.
+        var low = value > 0 && parameter.Low < -Unbounded ? 0 : Math.Max(parameter.Low, -reach);
         return Create(text, value, low, Math.Min(parameter.High, reach), parameter.IsInteger);
     }
 

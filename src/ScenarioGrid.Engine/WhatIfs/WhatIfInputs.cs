@@ -1,8 +1,6 @@
 using System.Reflection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
@@ -12,127 +10,78 @@ namespace ScenarioGrid.Engine.WhatIfs;
 
 /// <summary>The values of a campaign that a form offers to change. They follow from what the kinds declare.</summary>
 /// <remarks>
-/// The values are those of the proposal, or else of the current configuration. A changed decision joins the proposal,
-/// so that a run judges it against the current configuration. Any other change applies to every configuration.
-/// A grid with neither starts from one of its configurations, and a changed setting reduces it to the shown values.
+/// Each has today's value. A decision can also have a proposed value and values to try. A sweep without a current
+/// configuration shows one of its configurations instead of today's.
 /// </remarks>
 public sealed class WhatIfInputs
 {
-    /// <summary>The largest number of inputs in a group. The campaign file can change the others.</summary>
+    /// <summary>The largest number of inputs in a section. The campaign file can change the others.</summary>
     public const int MaxPerGroup = 60;
 
     private static readonly string[] SwitchValues = ["false", "true"];
 
-    private readonly Campaign _campaign;
-
-    /// <summary>The campaign with all its cells and, unless it is an open grid, a current configuration.</summary>
-    private readonly Campaign _complete;
-
-    /// <summary>True for a grid without a current configuration. Its scenario need not state the swept values.
-    /// </summary>
-    private readonly bool _isOpenGrid;
+    private static readonly (string Path, string Label)[] SimulationSettings =
+    [
+        ("scenario.horizon", "Horizon"), ("paths", "Paths"), ("scenario.tick", "Tick"),
+        ("scenario.stressTick", "Tick under stress"),
+    ];
 
     private readonly SpecMap _root;
+    private readonly WrittenNode _sections;
 
     /// <summary>The values as the campaign writes them, by their paths.</summary>
     private readonly ILookup<string, string> _written;
 
+    /// <summary>The names of the instances that the campaign's question is about.</summary>
+    private readonly HashSet<string> _subjects;
+
     /// <summary>Finds the inputs of a campaign.</summary>
     /// <param name="campaign">The campaign.</param>
-    /// <param name="start">The settings to show for a grid without a current configuration, or null for its middle.
+    /// <param name="start">The settings to show for a sweep without a current configuration, or null for its middle.
     /// </param>
-    /// <exception cref="CampaignException">The campaign cannot have a current configuration.</exception>
     public WhatIfInputs(Campaign campaign, double[]? start = null)
     {
-        _campaign = campaign;
-        var whole = campaign.WithAllCells();
-        _isOpenGrid = whole is { Current: null, Sweep.Design: Design.Grid } && whole.Sweep.Axes.Any(a => a.IsSwept);
-        _complete = whole.Current is null && !_isOpenGrid ? whole.WithOverrides(["current={}"]) : whole;
-        _root = CampaignEdits.ReadRoot(_complete);
+        Campaign = campaign.WithAllCells();
+        _root = CampaignEdits.ReadRoot(Campaign);
+        _sections = WrittenNode.Parse(Campaign.Text);
         _written = ScenarioTree.Descend(_root).OfType<SpecScalar>().ToLookup(value => value.Path, value => value.Text);
+        _subjects = [.. ListSubjects()];
 
-        var plan = new ScenarioPlan(_complete);
-        var settings = plan.Cells.Settings(_complete.Proposal ?? _complete.Current ?? 0);
-        if (_isOpenGrid)
-        {
-            double GetMiddle(Axis axis, double stated) => axis.IsSwept ? axis.Value((axis.Levels - 1) / 2) : stated;
-            settings = start ?? [.. whole.Sweep.Axes.Zip(settings, GetMiddle)];
-        }
+        var axes = Campaign.Sweep.Axes;
+        var settings = new CellGrid(Campaign.Sweep, Campaign.Seed).Settings(Campaign.Current ?? 0);
+        double GetMiddle(Axis axis, double stated) => IsOpen(axis) ? axis.Value((axis.Levels - 1) / 2) : stated;
+        var varied = axes.Zip(start ?? axes.Zip(settings, GetMiddle), FromAxis).ToList();
+        ShownSettings = varied.Where((_, index) => IsOpen(axes[index])).ToDictionary(i => i.Name, i => i.Value);
 
-        var axes = _complete.Sweep.Axes.Zip(settings, FromAxis);
-        var shocks = _complete.Shocks.Where(shock => shock.Crisis is null).SelectMany(FromShock);
-        var parameters = _complete.Instances.Where(instance => instance.Crisis is null).SelectMany(FromInstance);
-        var scenario = shocks.Concat(_complete.Crises.Select(FromCrisis)).Concat(parameters)
+        var shocks = Campaign.Shocks.Where(shock => shock.Crisis is null).SelectMany(FromShock);
+        var parameters = Campaign.Instances.Where(instance => instance.Crisis is null).SelectMany(FromInstance);
+        var scenario = shocks.Concat(Campaign.Crises.Select(FromCrisis)).Concat(parameters)
             .Where(input => !IsVaried(input.Name));
-        var limits = _complete.Limits.Select(FromLimit);
-        var all = axes.Concat(scenario).Concat(OracleChoices.List(_complete)).Concat(limits);
-        var groups = all.DistinctBy(input => input.Name).GroupBy(input => input.Group).OrderBy(group => group.Key);
-        All = [.. groups.SelectMany(group => group.OrderBy(input => !input.IsMain).Take(MaxPerGroup))];
+        var others = scenario.Concat(OracleChoices.List(Campaign)).Concat(Campaign.Limits.Select(FromLimit))
+            .Concat(SimulationSettings.Select(FromSimulation));
+        var sections = others.DistinctBy(input => input.Name).GroupBy(input => (input.Group, input.Section))
+            .OrderBy(section => section.Key.Group);
+        All = [.. varied, .. sections.SelectMany(section => section.OrderBy(input => !input.IsMain).Take(MaxPerGroup))];
     }
 
-    /// <summary>The inputs by group, with the main ones of each group first.</summary>
+    /// <summary>The campaign with all its cells.</summary>
+    public Campaign Campaign { get; }
+
+    /// <summary>The inputs by group and section, with the main ones of each first.</summary>
     public IReadOnlyList<WhatIfInput> All { get; }
 
-    private bool CanPropose => _complete.VariesOnlyDecisions && !_isOpenGrid;
+    /// <summary>The shown values of the swept settings if the campaign does not state today's, by name.</summary>
+    public IReadOnlyDictionary<string, string> ShownSettings { get; }
 
-    /// <summary>Returns the campaign with new values. Empty values and names that are no inputs are ignored.</summary>
-    /// <param name="values">The values by <see cref="WhatIfInput.Name"/>.</param>
-    /// <exception cref="CampaignException">A value is invalid.</exception>
-    public Campaign Apply(IReadOnlyDictionary<string, string> values)
-    {
-        bool IsChanged(WhatIfInput input) =>
-            values.GetValueOrDefault(input.Name) is { Length: > 0 } value && value != input.Value;
-        var changed = All.Where(IsChanged).ToList();
-        if (changed.Count == 0)
-        {
-            return _campaign;
-        }
+    /// <summary>Today's values of the settings that the proposal changes, by name.</summary>
+    public IReadOnlyDictionary<string, string> ReplacedSettings =>
+        All.Where(input => input.Proposed.Length > 0).ToDictionary(input => input.Name, input => input.Value);
 
-        var changes = changed.ToDictionary(input => input.Name, input => values[input.Name]);
-        var overrides = changed.SelectMany(input => input.GetOverrides(changes[input.Name])).ToList();
-        var proposed = changed.Where(input => input.IsProposed).Select(input => $"{input.Name}={changes[input.Name]}");
-        if (proposed.Any())
-        {
-            overrides.InsertRange(0, Propose(proposed));
-        }
+    /// <summary>Returns the input with a name, or null.</summary>
+    public WhatIfInput? Find(string name) => All.FirstOrDefault(input => input.Name == name);
 
-        if (changed.Exists(input => input.Group == InputGroup.Limits))
-        {
-            overrides.Add(FormatLimits(changes));
-        }
-
-        var changesAxis = changed.Exists(input => IsVaried(input.Name));
-        if (changesAxis && _isOpenGrid)
-        {
-            overrides.AddRange(GetSettings(values).Select(setting => $"sweep.{setting.Key}=[{setting.Value}]"));
-            overrides.Add("presets={}");
-        }
-
-        return (changesAxis ? _complete : _campaign.WithAllCells()).WithOverrides(overrides);
-    }
-
-    /// <summary>Returns the settings with which a what-if of the changed campaign has the shown values.</summary>
-    public Dictionary<string, string> GetSettings(IReadOnlyDictionary<string, string> values)
-    {
-        string GetValue(WhatIfInput input) =>
-            values.GetValueOrDefault(input.Name) is { Length: > 0 } value ? value : input.Value;
-        return All.Where(input => _isOpenGrid && IsVaried(input.Name)).ToDictionary(input => input.Name, GetValue);
-    }
-
-    /// <summary>Returns the label of the input that an error of <see cref="Apply"/> concerns, or null.</summary>
-    public string? FindLabel(Diagnostic error)
-    {
-        if (error.File.Split(' ', 2) is not ["--set", var setting])
-        {
-            return null;
-        }
-
-        bool Sets(WhatIfInput input) => setting.EndsWith($".{input.Name}", StringComparison.Ordinal)
-            || input.GetOverrides(input.Value).Any(text => text.StartsWith($"{setting}=", StringComparison.Ordinal));
-        return All.FirstOrDefault(Sets)?.Label;
-    }
-
-    private static string GetCondition(LimitSpec limit) =>
+    /// <summary>Returns a limit without its bound, which is the name of its input.</summary>
+    internal static string GetCondition(LimitSpec limit) =>
         limit.Text[..(limit.Text.IndexOf(limit.Symbol, StringComparison.Ordinal) + limit.Symbol.Length)];
 
     /// <summary>Returns the main parameters that have an effect, followed by the others that the campaign sets.
@@ -153,20 +102,43 @@ public sealed class WhatIfInputs
     private static IReadOnlyList<string> GetChoices(ParameterInfo parameter) =>
         parameter.IsSwitch ? SwitchValues : parameter.Choices ?? [];
 
-    private static InputGroup GetGroup(ComponentKind kind, ParameterInfo parameter) => kind switch
+    private static string GetPath(InstanceSpec instance) =>
+        instance.Kind.IsAttack ? instance.OverrideName : ScenarioTree.InstancePrefix + instance.Name;
+
+    private static Func<string, IEnumerable<string>> SetAt(string path) =>
+        value => [$"{path}={WrittenNode.FromText(value).Format()}"];
+
+    private InputGroup GetGroup(InstanceSpec instance) => instance.Kind switch
     {
         { IsAttack: true } => InputGroup.Stress,
+        { Family: not Family.Markets } when _subjects.Contains(instance.Name) => InputGroup.System,
         { Family: Family.Markets or Family.Venues } => InputGroup.Markets,
-        _ => parameter.RiskTerm is null ? InputGroup.Other : InputGroup.Terms,
+        _ => InputGroup.Other,
     };
 
-    private bool IsVaried(string name) => _complete.Sweep.Axes.Any(axis => axis.Sets(name)
+    private IEnumerable<string> ListSubjects()
+    {
+        var measures = Campaign.Limits.SelectMany(limit => Campaign.GetTerms(limit).Append(limit.Measure));
+        var measured = measures.Select(measure => Campaign.Measures[measure].Instance).ToHashSet();
+        return Campaign.Instances.Where((_, index) => measured.Contains(index)).Select(instance => instance.Name)
+            .Concat(Campaign.Sweep.Axes.Select(axis => axis.Owner));
+    }
+
+    /// <summary>Returns true if a setting is swept, and the campaign does not state today's value.</summary>
+    private bool IsOpen(Axis axis) => axis.IsSwept && Campaign.Current is null && axis.Unit != Axis.MultipleUnit;
+
+    private bool IsVaried(string name) => Campaign.Sweep.Axes.Any(axis => axis.Sets(name)
         || axis.Name == name
         || (axis.Target == AxisTarget.SlotParameter && name.EndsWith($".{axis.Field}", StringComparison.Ordinal)));
 
     private WhatIfInput FromAxis(Axis axis, double value)
     {
-        var text = axis.FormatValue(value);
+        var instance = axis is { Target: AxisTarget.Instance, IsGroup: false } && axis.IsDecision(Campaign.Instances)
+            ? Campaign.Instances.First(owner => owner.Name == axis.Owner)
+            : null;
+        var path = instance is null ? "" : $"{GetPath(instance)}.{axis.Field}";
+        var written = _sections.Find("current", axis.Name)?.Text ?? _written[path].FirstOrDefault();
+        var text = written is null || IsOpen(axis) ? axis.FormatValue(value) : written;
         var choices = axis.Setting is { } parameter ? GetChoices(parameter) : [];
         if (axis.Target == AxisTarget.Slot)
         {
@@ -175,20 +147,30 @@ public sealed class WhatIfInputs
         }
 
         var highestSwept = axis.IsSwept ? axis.Bounds.High : 0;
-        var input = new WhatIfInput(InputGroup.Terms, axis.Name, axis.Label, text)
+        return new WhatIfInput(InputGroup.Varied, axis.Name, axis.Label, text)
         {
+            Proposed = FindProposed(axis, value),
+            Tried = TriedValues.Format(_sections.Find("sweep", axis.Name)),
+            CanPropose = Campaign.VariesOnlyDecisions,
+            CanTry = true,
             Choices = choices.Count == 0 ? [] : [.. choices.Union([text])],
             Slider = axis is { Setting: { } setting } && axis.Unit != Axis.MultipleUnit
                 ? InputSlider.ForParameter(text, value, setting, highestSwept)
                 : null,
-            IsProposed = CanPropose || _complete.Proposal is not null,
+            GetOverrides = instance is null ? _ => [] : SetAt(path),
         };
+    }
 
-        // A campaign that compares circumstances has no proposal, so the value replaces the levels.
-        IEnumerable<string> Pin(string level) => axis.IsSwept
-            ? [$"current.{axis.Name}={level}", $"sweep.{axis.Name}=[{level}]"]
-            : [$"current.{axis.Name}={level}"];
-        return input.IsProposed || _isOpenGrid ? input : input with { GetOverrides = Pin };
+    private string FindProposed(Axis axis, double today)
+    {
+        if (Campaign.Sweep.Presets.FirstOrDefault(preset => preset.IsProposal) is not { } proposal)
+        {
+            return "";
+        }
+
+        var settings = new CellGrid(Campaign.Sweep, Campaign.Seed).Settings(proposal.Cell);
+        var value = Campaign.Sweep.Axes.Zip(settings).First(pair => pair.First.Name == axis.Name).Second;
+        return Axis.IsSame(value, today) ? "" : _sections.Find("presets", proposal.Name, axis.Name)?.Text ?? "";
     }
 
     private IEnumerable<WhatIfInput> FromShock(ShockSpec shock)
@@ -216,27 +198,35 @@ public sealed class WhatIfInputs
     private IEnumerable<WhatIfInput> FromInstance(InstanceSpec instance)
     {
         var kind = instance.Kind;
-        var path = kind.IsAttack ? instance.OverrideName : ScenarioTree.InstancePrefix + instance.Name;
-        foreach (var (rank, index) in ListParameters(kind, instance.Values, instance.WrittenParameters).Index())
+        var group = GetGroup(instance);
+        var main = kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names ?? [];
+
+        // Only a cut reaches the positions of a book that have thresholds of their own.
+        var cuts = kind.Parameters.Select(parameter => parameter.Name)
+            .Where(name => name.EndsWith(".thresholdCut", StringComparison.Ordinal));
+        var listed = ListParameters(kind, instance.Values, instance.WrittenParameters.Concat(cuts));
+        foreach (var (rank, index) in listed.Index())
         {
             var parameter = kind.Parameters[index];
-            var group = GetGroup(kind, parameter);
-            var input = FromParameter(instance.Name, path, parameter, instance.Values[index]) with
+            var input = FromParameter(instance.Name, GetPath(instance), parameter, instance.Values[index]);
+            var isUncertain = Campaign.StressCases.Axes.Concat(Campaign.Assumptions).Any(axis => axis.Sets(input.Name));
+            var cases = kind.IsAttack ? input.Section : "";
+            var isDecision = !kind.IsAttack && kind.Family != Family.Markets && !isUncertain;
+            yield return input with
             {
                 Group = group,
+                Section = group == InputGroup.System ? instance.Name : cases,
                 IsMain = group switch
                 {
-                    InputGroup.Terms => _complete.Sweep.Axes.Count == 0,
+                    InputGroup.System => !main.Any() || main.Contains(parameter.Name) || parameter.RiskTerm is not null,
                     InputGroup.Stress => rank == 0,
                     InputGroup.Markets => rank == 0 && kind.Family == Family.Venues,
-                    _ => false,
+                    _ => parameter.RiskTerm is not null,
                 },
+                CanPropose = isDecision && Campaign.VariesOnlyDecisions,
+                CanTry = isDecision,
+                Conflicts = FindConflicts(instance, index),
             };
-            var isUncertain = _complete.StressCases.Axes.Any(axis => axis.Sets(input.Name));
-            var isDecision = group == InputGroup.Terms && !isUncertain && CanPropose;
-            yield return isDecision
-                ? input with { IsProposed = true, GetOverrides = _ => [] }
-                : input with { Conflicts = FindConflicts(instance, index) };
         }
     }
 
@@ -271,22 +261,22 @@ public sealed class WhatIfInputs
         var place = CampaignOverrides.ResolvePath(_root, [], $"{path}.{parameter.Name}") ?? "";
         var written = _written[place].FirstOrDefault(text => text.Length > 0, Format(parameter, value));
         var text = choices.Count > 0 ? choices[(int)value] : written;
-        var label = SettingLabels.Get(_complete, [owner], parameter.Name, parameter);
+        var label = SettingLabels.Get(Campaign, [owner], parameter.Name, parameter);
         return new WhatIfInput(InputGroup.Stress, $"{owner}.{parameter.Name}", label, text)
         {
             Choices = choices,
-            Cases = _complete.NamedCases.All(named => named.Includes(owner))
+            Section = Campaign.NamedCases.All(named => named.Includes(owner))
                 ? ""
-                : string.Join(", ", _complete.NamedCases.Where(named => named.Includes(owner)).Select(c => c.Name)),
+                : string.Join(", ", Campaign.NamedCases.Where(named => named.Includes(owner)).Select(c => c.Name)),
             Slider = InputSlider.ForParameter(text, value, parameter),
-            GetOverrides = changed => [$"{path}.{parameter.Name}={changed}"],
+            GetOverrides = SetAt($"{path}.{parameter.Name}"),
         };
     }
 
     private WhatIfInput FromLimit(LimitSpec limit)
     {
         var condition = GetCondition(limit);
-        var figure = MeasureLabels.Get(_complete, limit.Measure, limit.Statistic);
+        var figure = MeasureLabels.Get(Campaign, limit.Measure, limit.Statistic);
         var label = $"{char.ToUpperInvariant(figure[0])}{figure[1..]}\u00a0{limit.Symbol}";
         var bound = limit.Text[condition.Length..].Trim();
         return new WhatIfInput(InputGroup.Limits, condition, label, bound)
@@ -295,24 +285,10 @@ public sealed class WhatIfInputs
         };
     }
 
-    /// <summary>Returns the overrides that add settings to the proposal, and create it if there is none.</summary>
-    private IEnumerable<string> Propose(IEnumerable<string> settings)
-    {
-        var named = _complete.ListNamedSettings();
-        if (named.Keys.FirstOrDefault(Preset.IsProposalName) is { } name)
+    private WhatIfInput FromSimulation((string Path, string Label) setting, int rank) =>
+        new(InputGroup.Simulation, setting.Path, setting.Label, _written[setting.Path].FirstOrDefault(""))
         {
-            return settings.Select(setting => $"presets.{name}.{setting}");
-        }
-
-        string[] section = _complete.Sweep.Presets.Count == 0 ? ["presets={}"] : [];
-        var all = named[""].Select(entry => $"{entry.Key}={entry.Value}").Concat(settings);
-        return [.. section, "presets.proposal={}", .. all.Select(setting => $"presets.proposal.{setting}")];
-    }
-
-    private string FormatLimits(Dictionary<string, string> changes)
-    {
-        string Format(LimitSpec limit) =>
-            changes.TryGetValue(GetCondition(limit), out var bound) ? $"{GetCondition(limit)} {bound}" : limit.Text;
-        return $"limits=[{string.Join(", ", _complete.Limits.Select(Format).Select(YamlText.QuoteAlways))}]";
-    }
+            IsMain = rank < 2,
+            GetOverrides = SetAt(setting.Path),
+        };
 }

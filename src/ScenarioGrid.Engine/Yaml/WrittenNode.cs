@@ -32,6 +32,48 @@ internal sealed record WrittenNode(int Start, int End)
         return Read(parser, text);
     }
 
+    /// <summary>Creates a scalar that is in no text yet.</summary>
+    public static WrittenNode FromText(string text) => new(0, 0) { Text = text };
+
+    /// <summary>Creates a list of scalars that is in no text yet.</summary>
+    public static WrittenNode FromTexts(IEnumerable<string> texts) => new(0, 0) { Items = [.. texts.Select(FromText)] };
+
+    /// <summary>Returns the value below some keys, or null.</summary>
+    public WrittenNode? Find(params ReadOnlySpan<string> keys) =>
+        keys.IsEmpty ? this : Entries?.GetValueOrDefault(keys[0])?.Find(keys[1..]);
+
+    /// <summary>Stores a value below some keys of this map, and creates the maps between them.</summary>
+    public void Set(WrittenNode value, params ReadOnlySpan<string> keys)
+    {
+        if (keys.Length == 1)
+        {
+            Entries![keys[0]] = value;
+            return;
+        }
+
+        if (Find(keys[0])?.Entries is null)
+        {
+            Entries![keys[0]] = new WrittenNode(0, 0) { Entries = [] };
+        }
+
+        Entries![keys[0]].Set(value, keys[1..]);
+    }
+
+    /// <summary>Removes the value below some keys, and the maps that this leaves empty.</summary>
+    public void Remove(params ReadOnlySpan<string> keys)
+    {
+        var child = Find(keys[0]);
+        if (keys.Length > 1)
+        {
+            child?.Remove(keys[1..]);
+        }
+
+        if (keys.Length == 1 || child?.Entries is { Count: 0 })
+        {
+            Entries?.Remove(keys[0]);
+        }
+    }
+
     /// <summary>Returns true if another value has the same content, whatever the order of its keys.</summary>
     public bool Matches(WrittenNode? other) => (this, other) switch
     {

@@ -44,6 +44,22 @@ public sealed class YamlPatch
         return roots[0].Matches(roots[1]);
     }
 
+    /// <summary>Returns the keys that lead to a place in a valid text. Lines and columns count from 1.</summary>
+    public static IReadOnlyList<string> FindKeys(string text, int line, int column)
+    {
+        ArgumentNullException.ThrowIfNull(text);
+        var index = text.Split('\n').Take(line - 1).Sum(earlier => earlier.Length + 1) + column - 1;
+        bool Contains(WrittenNode value) => value.Key!.Start <= index && index <= value.End;
+        var keys = new List<string>();
+        for (var node = WrittenNode.Parse(text); node.Entries?.Values.FirstOrDefault(Contains) is { } child;)
+        {
+            keys.Add(child.Key!.Text!);
+            node = child;
+        }
+
+        return keys;
+    }
+
     /// <summary>Returns the value that the user's text must have, or null for none. An unchanged one is not copied.
     /// </summary>
     private static WrittenNode? Merge(WrittenNode? written, WrittenNode? before, WrittenNode? after)
@@ -83,9 +99,21 @@ public sealed class YamlPatch
         }
 
         if (written.Entries is { Count: > 0 } entries && target.Entries is { } targets
-            && entries.Keys.All(targets.ContainsKey))
+            && targets.Count > 0
+            && entries.All(entry => targets.ContainsKey(entry.Key) || HasOwnLines(written, entry.Value)))
         {
-            entries.ToList().ForEach(entry => Rewrite(entry.Value, targets[entry.Key]));
+            foreach (var (name, value) in entries)
+            {
+                if (targets.TryGetValue(name, out var changed))
+                {
+                    Rewrite(value, changed);
+                }
+                else
+                {
+                    _splices.Add(new Splice(Math.Max(0, FindLineStart(value.Key!) - 1), FindLineEnd(value), ""));
+                }
+            }
+
             var added = targets.Where(entry => !entries.ContainsKey(entry.Key)).Select(WrittenNode.FormatEntry);
             Append(written, entries.Values.Last(), added);
         }
@@ -109,12 +137,18 @@ public sealed class YamlPatch
     /// <summary>Adds entries or items after the last one. In a block, they follow the comment of its line.</summary>
     private void Append(WrittenNode parent, WrittenNode last, IEnumerable<string> additions)
     {
-        var column = parent.Start - _text.AsSpan(0, parent.Start).LastIndexOf('\n') - 1;
+        var column = parent.Start - FindLineStart(parent);
         var separator = parent.IsFlow ? ", " : "\n" + new string(' ', column);
-        var lineEnd = _text.IndexOf('\n', last.End) is >= 0 and var index ? index : _text.Length;
-        var position = parent.IsFlow ? last.End : lineEnd;
+        var position = parent.IsFlow ? last.End : FindLineEnd(last);
         _splices.AddRange(additions.Select(addition => new Splice(position, position, separator + addition)));
     }
+
+    private bool HasOwnLines(WrittenNode map, WrittenNode value) =>
+        !map.IsFlow && _text.AsSpan(FindLineStart(value.Key!)..value.Key!.Start).IsWhiteSpace();
+
+    private int FindLineStart(WrittenNode node) => _text.AsSpan(0, node.Start).LastIndexOf('\n') + 1;
+
+    private int FindLineEnd(WrittenNode node) => _text.IndexOf('\n', node.End) is >= 0 and var end ? end : _text.Length;
 
     private sealed record Splice(int Start, int End, string Text);
 }

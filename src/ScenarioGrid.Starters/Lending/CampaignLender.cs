@@ -20,6 +20,10 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
 {
     private const string FileName = "campaign";
 
+    /// <summary>The varied settings that are terms of the book, unlike a threshold cut or another instance.</summary>
+    public IReadOnlyList<string> TermKeys =>
+        [.. Campaign.Sweep.Axes.Select(axis => axis.Name).Intersect(ProposalSettings.ListKeys(Book, Instance.Name))];
+
     /// <summary>Returns the lenders of a campaign that have a book.</summary>
     public static IReadOnlyList<CampaignLender> Find(Campaign campaign)
     {
@@ -44,25 +48,16 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
         ? $"the book of this campaign has no {first.Name}; start from the files of the book to create it"
         : null;
 
-    /// <summary>Returns the changes that the campaign's own proposal makes to the book, or null if it makes none.
-    /// </summary>
-    public BookComparison? FindProposal()
-    {
-        if (Campaign is not { Current: { } current, Proposal: { } proposal })
-        {
-            return null;
-        }
+    /// <summary>Returns the effect of the campaign's whole proposal on the book, or null if it has none.</summary>
+    public BookComparison? FindProposal() => Compare(_ => true);
 
-        var plan = new ScenarioPlan(Campaign);
-        var books = BookComparison.Find(plan, plan.Cells.Settings(current), plan.Cells.Settings(proposal));
-        return books.FirstOrDefault(book => book.Lender == Instance.Name).Comparison;
-    }
+    /// <summary>Returns the changes that the proposal makes to <see cref="TermKeys"/>, or null for none.</summary>
+    public BookComparison? FindProposedTerms() => Compare(TermKeys.Contains);
 
-    /// <summary>Returns the campaign with a proposal in place of its sweep and presets, or null after an error.
-    /// </summary>
+    /// <summary>Returns the campaign whose proposal has other terms for the book, or null after an error.</summary>
     /// <remarks>
-    /// The scenario, the stress cases, the objectives and the limits are kept. A campaign with limits also gets those
-    /// that a starter has for the affected loans and collaterals, unless it has its own.
+    /// The rest of the proposal and of the campaign is kept. A campaign with limits also gets those that a starter
+    /// has for the affected loans and collaterals, unless it has its own.
     /// </remarks>
     public Campaign? Propose(BookComparison proposal, DiagnosticBag problems, LendingPolicy? policy = null)
     {
@@ -74,7 +69,8 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
             return null;
         }
 
-        var root = (SpecMap)SpecReader.Read(FileName, Encoding.UTF8.GetBytes(Campaign.Text), problems)!;
+        var text = Encoding.UTF8.GetBytes(Campaign.WithAllCells().Text);
+        var root = (SpecMap)SpecReader.Read(FileName, text, problems)!;
         var question = new StarterQuestion(Proposal: proposal) { Policy = policy ?? new() };
         string[] overrides =
             [.. FormatSections(root, settings), .. FormatSwitches(settings), .. FormatLimits(root, question)];
@@ -85,13 +81,17 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
         return changed is null ? null : changed with { Text = string.Join('\n', origin.Append(changed.Text)) };
     }
 
-    private static IEnumerable<string> CopyEntries(
-        SpecMap root, string section, IEnumerable<string> keys, bool asList = false)
+    private static IEnumerable<SpecEntry> ListEntries(SpecMap map, params string[] keys) => keys switch
     {
-        var entries = root.TryGet(section, out var node) && node is SpecMap map ? map.Entries : [];
+        [] => map.Entries,
+        _ => map.TryGet(keys[0], out var node) && node is SpecMap inner ? ListEntries(inner, keys[1..]) : [],
+    };
+
+    private static IEnumerable<string> CopyEntries(IEnumerable<SpecEntry> entries, bool asList = false)
+    {
         static string Format(SpecScalar value) =>
             value.IsPlain && !value.Text.AsSpan().ContainsAny(",[]{}") ? value.Text : Quote(value.Text);
-        foreach (var entry in entries.IntersectBy(keys, entry => entry.Key))
+        foreach (var entry in entries)
         {
             var text = Format((SpecScalar)entry.Value);
             yield return $"{Quote(entry.Key)}: {(asList ? $"[{text}]" : text)}";
@@ -110,21 +110,38 @@ public sealed record CampaignLender(Campaign Campaign, InstanceSpec Instance, Po
                 + "and routers, or start from the files of the book";
     }
 
-    private string[] FormatSections(SpecMap root, ProposalSettings settings)
+    private BookComparison? Compare(Func<string, bool> includes)
     {
-        var keptKeys = FindCurrentKeys().Except(settings.Keys).ToList();
-        var kept = CopyEntries(root, "current", keptKeys).ToList();
-        var labels = CopyEntries(root, "labels", keptKeys.Concat(Campaign.InputLabels.Keys).Except(settings.Keys));
+        if (Campaign is not { Current: { } current, Proposal: { } proposal })
+        {
+            return null;
+        }
 
-        // Every configuration has the current value of the other settings.
-        var sweep = settings.Sweep.Concat(CopyEntries(root, "current", keptKeys, asList: true));
-        return
-        [
-            $"sweep={FlowMap(sweep)}", $"current={FlowMap(kept.Concat(settings.Current))}",
-            $"presets={{proposal: {FlowMap(kept.Concat(settings.Proposed))}}}", "change={}",
-            $"labels={FlowMap(labels.Concat(settings.Labels))}",
-            $"description=The scenario is that of {Campaign.Name}.",
-        ];
+        var plan = new ScenarioPlan(Campaign);
+        var today = plan.Cells.Settings(current);
+        var proposed = plan.Cells.Settings(proposal)
+            .Select((value, index) => includes(Campaign.Sweep.Axes[index].Name) ? value : today[index]);
+        var books = BookComparison.Find(plan, today, [.. proposed]);
+        return books.FirstOrDefault(book => book.Lender == Instance.Name).Comparison;
+    }
+
+    private IEnumerable<string> FormatSections(SpecMap root, ProposalSettings settings)
+    {
+        var name = Campaign.Sweep.Presets.Select(p => p.Name).FirstOrDefault(Preset.IsProposalName, "proposal");
+        var current = ListEntries(root, "current").ExceptBy(settings.Keys, entry => entry.Key).ToList();
+        var others = ListEntries(root, "presets", name).ExceptBy(TermKeys.Concat(settings.Keys), entry => entry.Key);
+        var proposed = CopyEntries(others.UnionBy(current, entry => entry.Key)).Concat(settings.Proposed);
+        var labels = ListEntries(root, "labels").ExceptBy(settings.Keys, entry => entry.Key);
+        yield return $"current={FlowMap(CopyEntries(current).Concat(settings.Current))}";
+        yield return $"presets.{name}={FlowMap(proposed)}";
+        yield return $"labels={FlowMap(CopyEntries(labels).Concat(settings.Labels))}";
+        yield return $"description=The scenario is that of {Campaign.Name}.";
+        if (settings.Sweep.Any() && !Campaign.Sweep.Axes.Any(axis => axis.IsSwept))
+        {
+            // Every configuration has the current value of the other settings.
+            var constant = CopyEntries(current.IntersectBy(FindCurrentKeys(), entry => entry.Key), asList: true);
+            yield return $"sweep={FlowMap(settings.Sweep.Concat(constant))}";
+        }
     }
 
     private IEnumerable<string> FormatLimits(SpecMap root, StarterQuestion question)

@@ -64,6 +64,13 @@ internal sealed class ProposalSettings(BookComparison proposal, string lender, I
 
     private IEnumerable<BookSetting> Settings => proposal.Changes.Select(change => change.Setting);
 
+    /// <summary>Returns the keys by which a campaign can set the terms of a lender's book.</summary>
+    public static IEnumerable<string> ListKeys(PositionBook book, string lender)
+    {
+        string[] ofPair = book.Pricing is null ? [.. MakerParameters, "liquidationThreshold", "liquidationBonus"] : [];
+        return BookSetting.List(book).Select(setting => setting.Key).Concat(ofPair).Select(key => $"{lender}.{key}");
+    }
+
     /// <summary>Returns the reason why the lender cannot simulate the proposal, with the remedy, or null.</summary>
     public string? FindObstacle() =>
         pairParameters.Contains(LiquidationRatio) && Settings.FirstOrDefault(s => FindParameter(s) is null) is { } other

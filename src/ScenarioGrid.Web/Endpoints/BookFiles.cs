@@ -67,13 +67,33 @@ internal sealed class BookFiles(IReadOnlyList<string> folders, ComponentCatalog 
         return (cached.Book, positions is null ? null : new(positions, assets, Markets: null) { Options = options });
     }
 
+    /// <summary>Returns the names of the user's files in the first folder that has one with a word in its name.
+    /// </summary>
+    public IReadOnlyList<string> ListNeighbours(string word)
+    {
+        string[] ListInputs(string folder, string prefix) =>
+        [
+            .. ListFiles(folder, prefix).Select(file => prefix + file.Name)
+                .Where(name => _inputs.Find(name) is not null),
+        ];
+        var places = folders.SkipLast(1).SelectMany(_ => Subfolders, ListInputs);
+        bool HasWord(string name) => name.Contains(word, StringComparison.OrdinalIgnoreCase);
+        return places.FirstOrDefault(names => names.Any(HasWord)) ?? [];
+    }
+
+    /// <summary>Returns the path of a file.</summary>
+    /// <exception cref="GridException">It may not be read.</exception>
+    public string GetPath(string name) => _inputs.Find(name)
+        ?? throw new GridException(GridErrorCode.NotFound, $"{Diagnostic.Quote(name)} is not among the input files");
+
+    private static IEnumerable<FileInfo> ListFiles(string folder, string prefix) =>
+        new DirectoryInfo(Path.Combine(folder, prefix)) is { Exists: true } directory ? directory.EnumerateFiles() : [];
+
     private static IEnumerable<string> List(string folder, string prefix)
     {
         static bool IsBook(FileInfo file) =>
             file.Name.Contains(Assets, StringComparison.Ordinal) && TableExtensions.Contains(file.Extension);
-        var directory = new DirectoryInfo(Path.Combine(folder, prefix));
-        var files = directory.Exists ? directory.EnumerateFiles() : [];
-        return files.Where(file => IsBook(file) || (prefix.Length == 0 && IsCampaign(file.Name)))
+        return ListFiles(folder, prefix).Where(file => IsBook(file) || (prefix.Length == 0 && IsCampaign(file.Name)))
             .Select(file => prefix + file.Name).Order(StringComparer.Ordinal)
             .OrderBy(name => name != "campaign.yaml").ThenBy(IsCampaign);
     }
@@ -81,9 +101,6 @@ internal sealed class BookFiles(IReadOnlyList<string> folders, ComponentCatalog 
     private string? FindSibling(string assets, string word) => TableExtensions
         .Select(extension => Path.ChangeExtension(assets.Replace(Assets, word, StringComparison.Ordinal), extension))
         .FirstOrDefault(name => _inputs.Find(name) is not null);
-
-    private string GetPath(string name) => _inputs.Find(name)
-        ?? throw new GridException(GridErrorCode.NotFound, $"{Diagnostic.Quote(name)} is not among the input files");
 
     private sealed record CachedBook(string Version, PositionBook Book);
 }

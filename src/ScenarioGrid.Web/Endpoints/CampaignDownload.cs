@@ -15,7 +15,7 @@ internal static class CampaignDownload
     /// <summary>Returns the text alone if it needs no other file or has an error, and otherwise an archive.</summary>
     public static IResult Create(WhatIfView view)
     {
-        var text = view.ChangedText ?? view.Text;
+        var text = view.Text;
         if (view.Campaign is not { } campaign || (campaign.Text == text && campaign.Tables.All.Count == 0))
         {
             return Results.File(Encoding.UTF8.GetBytes(text), "application/yaml", RunLayout.Campaign);

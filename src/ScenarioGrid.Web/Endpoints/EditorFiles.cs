@@ -119,23 +119,26 @@ internal sealed class EditorFiles : IDisposable
         }
     }
 
-    /// <summary>Writes a campaign for the uploaded book. The files are recognised by words in their names.</summary>
+    /// <summary>Writes a campaign for the uploaded book, or else for that in the data folder.</summary>
+    /// <remarks>The files are recognised by words in their names.</remarks>
     /// <exception cref="GridException">A file is missing, ambiguous or invalid.</exception>
     public async Task<string> CreateCampaignAsync(CancellationToken cancellationToken)
     {
         await _lock.WaitAsync(cancellationToken);
         try
         {
-            var positions = FindUpload("position") ?? throw CreateUploadError("position");
-            var assets = FindUpload("asset") ?? throw CreateUploadError("asset");
-            var modes = FindUpload("modes");
-            var files = new StarterFiles(positions, assets, FindUpload("markets"))
+            var names = Books.ListNeighbours("position");
+            var positions = FindFile(names, "position") ?? throw CreateUploadError("position");
+            var assets = FindFile(names, "asset") ?? throw CreateUploadError("asset");
+            var modes = FindFile(names, "modes");
+            var files = new StarterFiles(positions, assets, FindFile(names, "markets"))
             {
-                Options = new() { ModesName = modes, ModesPath = modes is null ? null : GetPath(modes) },
+                Options = new() { ModesName = modes, ModesPath = modes is null ? null : Books.GetPath(modes) },
             };
             var problems = new DiagnosticBag();
-            var book = PositionFiles.Read(GetPath(positions), GetPath(assets), files.Options, problems);
-            var markets = files.Markets is null ? null : GetPath(files.Markets);
+            var book = PositionFiles.Read(
+                Books.GetPath(positions), Books.GetPath(assets), files.Options, problems, positions, assets);
+            var markets = files.Markets is null ? null : Books.GetPath(files.Markets);
             var text = book is null ? null : StarterCampaign.Create(book, files, markets, problems);
             var folder = _uploads.FullName + Path.DirectorySeparatorChar;
             return text ?? throw new GridException(
@@ -161,8 +164,8 @@ internal sealed class EditorFiles : IDisposable
     private static GridException CreateUploadError(string word) =>
         new(GridErrorCode.Invalid, $"Add exactly one input file that has '{word}' in its name.");
 
-    private string? FindUpload(string word) =>
-        List().Where(name => name.Contains(word, StringComparison.OrdinalIgnoreCase)).ToList() switch
+    private static string? FindFile(IEnumerable<string> names, string word) =>
+        names.Where(name => name.Contains(word, StringComparison.OrdinalIgnoreCase)).ToList() switch
         {
             [] => null,
             [var only] => only,

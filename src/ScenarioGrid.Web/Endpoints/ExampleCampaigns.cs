@@ -1,5 +1,8 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Web.Pages;
 
 namespace ScenarioGrid.Web.Endpoints;
 
@@ -7,6 +10,7 @@ namespace ScenarioGrid.Web.Endpoints;
 public static partial class ExampleCampaigns
 {
     private const string Prefix = "ScenarioGrid.Examples.";
+    private const string Templates = "Templates for your own system";
     private const string Suffix = ".yaml";
     private const string InputPrefix = "ScenarioGrid.ExampleInputs/";
 
@@ -35,6 +39,10 @@ public static partial class ExampleCampaigns
         .SelectMany(n => UsedName().Matches(Encoding.UTF8.GetString(Read(n)))
             .Select(m => (Used: m.Groups["name"].Value, n)))
         .Distinct().ToLookup(u => u.Used, u => u.n));
+
+    /// <summary>The examples with their questions. The templates, which are drafts, come first.</summary>
+    internal static IReadOnlyList<CampaignLink> Links =>
+        field ??= [.. Names.Select(CreateLink).OrderBy(link => link.Group != Templates)];
 
     /// <summary>Returns the names of the examples that use a kind of component or attack.</summary>
     public static IReadOnlyList<string> FindByUsage(string name) => [.. Uses.Value[name]];
@@ -69,6 +77,15 @@ public static partial class ExampleCampaigns
             using var copy = new FileStream(path, FileMode.CreateNew);
             resource.CopyTo(copy);
         }
+    }
+
+    private static CampaignLink CreateLink(string name)
+    {
+        var root = (SpecMap)SpecReader.Read(name, Read(name), new DiagnosticBag())!;
+        var description = root.TryGet("description", out var node) ? ((SpecScalar)node).Text : "";
+        var question = description[..(description.IndexOf('?', StringComparison.Ordinal) + 1)];
+        var group = root.TryGet("draft", out _) ? Templates : "Examples";
+        return new CampaignLink(group, WhatIfChoice.ExamplePrefix + name, name, question);
     }
 
     /// <summary>Matches the value of the keys "kind" and "attack".</summary>

@@ -6,7 +6,6 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
-using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Starters.Lending;
@@ -17,9 +16,8 @@ namespace ScenarioGrid.Web.Endpoints;
 
 /// <summary>Builds the campaign of the page What if for one request.</summary>
 /// <remarks>
-/// It opens the source or the edited text, and writes the changes to the book and then those to the inputs into that
-/// text. The campaign is always the one that the text defines. An error ends these steps, and the page shows what the
-/// earlier ones produced.
+/// It opens the source or the edited text, and writes the valid changes to the book and to the inputs into that text.
+/// The fields always show that text. While an edit is rejected, there is no campaign to estimate, run or download.
 /// </remarks>
 internal sealed class WhatIfLoader
 {
@@ -32,6 +30,7 @@ internal sealed class WhatIfLoader
 
     private readonly RunCache _cache;
     private readonly HttpContext _http;
+    private readonly List<string> _errors = [];
     private WhatIfView _view;
 
     /// <summary>The run that is the source, or null.</summary>
@@ -63,9 +62,10 @@ internal sealed class WhatIfLoader
         var loader = new WhatIfLoader(cache, http, view);
         try
         {
-            var opened = loader.CheckFingerprint(await loader.OpenAsync(files));
-            var (text, campaign) = await loader.ChangeInputsAsync(await loader.ChangeBookAsync(opened));
-            return loader._view with { Campaign = campaign, ChangedText = text };
+            var opened = await loader.OpenAsync(files);
+            loader.CheckFingerprint(opened.Campaign);
+            var withBook = await loader.ChangeBookAsync(opened);
+            return loader.Show(await loader.ChangeInputsAsync(withBook));
         }
         catch (CampaignException e)
         {
@@ -84,7 +84,7 @@ internal sealed class WhatIfLoader
         return error.File.Split(' ', 2) is ["--set", var setting] ? $"{setting}: {error.Message}" : error.ToString();
     }
 
-    private static async Task<(string Value, string Text)[]> ListSourcesAsync(
+    private static async Task<CampaignLink[]> ListSourcesAsync(
         RunCache cache, HttpContext http, BookFiles? files, string? openRun)
     {
         var runs = (await cache.GetRunsAsync(http.Caller(), http.RequestAborted)).All.Select(run => run.Summary)
@@ -92,13 +92,14 @@ internal sealed class WhatIfLoader
         var ids = runs.Take(MaxListedRuns).Union(openRun is null ? [] : [openRun]);
 
         // A silo reads no files, so it cannot open the examples that have some.
-        var examples = ExampleCampaigns.Names
-            .Where(name => files is not null || ExampleCampaigns.FindInputFiles(name).Count == 0);
-        var names = (files?.List() ?? []).Select(name => (name, files!.IsExample(name) ? $"Example: {name}" : name));
+        var examples = ExampleCampaigns.Links
+            .Where(link => files is not null || ExampleCampaigns.FindInputFiles(link.Name).Count == 0);
+        var names = (files?.List() ?? []).ToLookup(name => files!.IsExample(name));
         return
         [
-            .. names, .. ids.Select(id => (WhatIfChoice.RunPrefix + id, $"Run {id}")),
-            .. examples.Select(name => (WhatIfChoice.ExamplePrefix + name, $"Example: {name}")),
+            .. names[false].Select(name => new CampaignLink("Your files", name, name)),
+            .. ids.Select(id => new CampaignLink("Runs", WhatIfChoice.RunPrefix + id, id)), .. examples,
+            .. names[true].Select(name => new CampaignLink("Sample books", name, name)),
         ];
     }
 
@@ -110,19 +111,23 @@ internal sealed class WhatIfLoader
 
     private static GridException Reject(string message) => new(GridErrorCode.Invalid, message);
 
-    private static GridException RejectChange(DiagnosticBag problems) =>
-        Reject($"This cannot be simulated: {problems.Sorted()[0].Message}");
+    private static GridException RejectChange(IReadOnlyList<Diagnostic> problems) =>
+        Reject($"This cannot be simulated: {problems[0].Message}");
 
     /// <summary>Binds the campaign of a run of any version, because a what-if computes all its figures anew.</summary>
     private static async Task<OpenedRun> ReadRunAsync(RunRecord record)
     {
         var campaign = (await record.ReadInputsAsync()).Bind(record.Catalog);
-        return campaign.Current is null && await new RunViews(record).FindReportAsync() is { ChosenCell: { } cell }
-            ? new(campaign, (await RecordedResults.OpenAsync(record)).Columns.Grid.Settings(cell))
-            : new(campaign, null);
+        var report = campaign.Current is null
+            ? await new RunViews(record).FindReportAsync()
+            : await record.ReadReportAsync();
+        var reported = campaign.Current is null && report is { ChosenCell: { } cell }
+            ? (await RecordedResults.OpenAsync(record)).Columns.Grid.Settings(cell)
+            : null;
+        return new OpenedRun(campaign, reported, [.. report?.ListOpenFindings() ?? []]);
     }
 
-    private async Task<Draft> OpenAsync(BookFiles? files)
+    private async Task<WhatIfText> OpenAsync(BookFiles? files)
     {
         var choice = _view.Choice;
         if (choice.Run is { } id && await _cache.FindAsync(_http, id) is { } run)
@@ -133,18 +138,26 @@ internal sealed class WhatIfLoader
         if (choice.EditedText is null && _run is { Campaign: var stored })
         {
             _view = _view with { Text = stored.Text };
-            return new Draft(stored.Text, stored);
+            return new WhatIfText(stored.Text, stored, BindAsync);
         }
 
         var text = (choice.EditedText ?? ReadSource(files)).TrimStart('\ufeff').ReplaceLineEndings("\n");
         _view = _view with { Text = text };
-        return await BindAsync(text);
+        try
+        {
+            return new WhatIfText(text, await BindAsync(text), BindAsync);
+        }
+        catch (CampaignException e) when (_view.Book is not null)
+        {
+            // The user has not written this text, so its lines mean nothing.
+            throw RejectChange(e.Diagnostics);
+        }
     }
 
     private string ReadSource(BookFiles? files)
     {
         var source = _view.Choice.Source;
-        if (_view.Choice.Run is not null || !_view.Sources.Any(listed => listed.Value == source))
+        if (_view.Choice.Run is not null || !_view.Sources.Any(listed => listed.Source == source))
         {
             throw new GridException(GridErrorCode.NotFound, $"there is no source {Diagnostic.Quote(source)}");
         }
@@ -159,42 +172,23 @@ internal sealed class WhatIfLoader
             : WriteStarter(files!, source);
     }
 
-    private async Task<Draft> BindAsync(string text)
+    private async Task<Campaign> BindAsync(string text)
     {
         var problems = new DiagnosticBag();
         var bytes = Encoding.UTF8.GetBytes(text);
-        var campaign = await EditorRoutes.BindAsync(_cache, _http, bytes, problems, _run?.Campaign.Tables);
-        return new Draft(text, campaign ?? throw new CampaignException(problems));
+        return await EditorRoutes.BindAsync(_cache, _http, bytes, problems, _run?.Campaign.Tables)
+            ?? throw new CampaignException(problems);
     }
 
     /// <summary>Rejects other files than those of a link. The bound text has the hash of every file.</summary>
-    private Draft CheckFingerprint(Draft opened)
+    private void CheckFingerprint(Campaign opened)
     {
-        var fingerprint = WhatIfChoice.ComputeHash(opened.Campaign.Text);
-        if (_view.Choice.Fingerprint is { Length: > 0 } expected && expected != fingerprint)
+        if (_view.Choice.Fingerprint is { Length: > 0 } expected && expected != WhatIfChoice.ComputeHash(opened.Text))
         {
-            _view = _view with { Book = null };
-            throw Reject("The campaign or its files have changed since this page was last used, so nothing was "
-                + "computed. Add the original files on the tab YAML, or make any edit to use the present ones.");
+            _view = _view with { Book = null, HasOtherFiles = true };
+            throw Reject("The campaign's files have changed since this page was last used, so nothing was computed. "
+                + "Your edits are kept. Add the original files on the tab YAML, or use the present ones.");
         }
-
-        _view = _view with { Fingerprint = fingerprint };
-        return opened;
-    }
-
-    /// <summary>Writes the changes of a campaign into the user's text.</summary>
-    private async Task<Draft> WriteAsync(Draft draft, Campaign changed)
-    {
-        if (changed.Text == draft.Campaign.Text)
-        {
-            return draft;
-        }
-
-        // The bound description also has the notes of included files.
-        var written = await BindAsync(YamlPatch.Apply(draft.Text, draft.Campaign.Text, changed.Text));
-        return YamlPatch.Matches(written.Campaign.Text, changed.Text, ignoredKey: "description")
-            ? written
-            : throw Reject("An included file or a group of instances overrides this change. Make it on the tab YAML.");
     }
 
     /// <summary>Returns the text of a first campaign for the files of a book and the changes to it.</summary>
@@ -218,69 +212,98 @@ internal sealed class WhatIfLoader
         }
 
         var problems = new DiagnosticBag();
-        return StarterCampaign.Create(book, names, null, problems, question) ?? throw RejectChange(problems);
+        return StarterCampaign.Create(book, names, null, problems, question)
+            ?? throw RejectChange(problems.Sorted());
     }
 
-    private async Task<Draft> ChangeBookAsync(Draft draft)
+    private async Task<WhatIfText> ChangeBookAsync(WhatIfText text)
     {
         // The campaign for the files of a book was written with the changes.
-        if (_view.Book is not null)
+        if (_view.Book is not null || !_view.Choice.ChangesBook)
         {
-            return draft;
+            return text;
         }
 
-        var tab = BookChangeView.FromLenders(_view.Choice, CampaignLender.Find(draft.Campaign));
-        _view = _view with { Book = tab };
-        if (tab is not { Error: null, Proposal: { } proposal, Lender: { } lender })
+        try
         {
-            return tab?.Error is { } error ? throw Reject(error) : draft;
+            var changed = await text.WriteAsync(ProposeTerms(text.Campaign));
+            _view = _view with { Choice = _view.Choice.Adopt(changed.Text) };
+            return changed;
+        }
+        catch (CampaignException e)
+        {
+            _errors.Add(RejectChange(e.Diagnostics).Message);
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Invalid)
+        {
+            _errors.Add(e.Message);
+        }
+
+        return text;
+    }
+
+    /// <summary>Returns the text of a campaign whose proposal has the terms of the tab Book.</summary>
+    private string ProposeTerms(Campaign campaign)
+    {
+        var tab = BookChangeView.FromLenders(_view.Choice, CampaignLender.Find(campaign));
+        if (tab is not { Error: null, Lender: { } lender })
+        {
+            throw Reject(tab?.Error ?? "No lender of this campaign has a book to change. Press Reset.");
+        }
+
+        if (tab.Proposal is not { } proposal)
+        {
+            var withdrawals = lender.TermKeys.Select(key => new WhatIfEdit(EditKind.Proposed, key, ""));
+            return WhatIfEditor.Apply(new WhatIfInputs(campaign), withdrawals);
         }
 
         var problems = new DiagnosticBag();
-        return await WriteAsync(draft, lender.Propose(proposal, problems) ?? throw RejectChange(problems));
+        return lender.Propose(proposal, problems)?.Text ?? throw new CampaignException(problems);
     }
 
-    private async Task<Draft> ChangeInputsAsync(Draft draft)
+    private async Task<WhatIfText> ChangeInputsAsync(WhatIfText text)
     {
-        var inputs = new WhatIfInputs(draft.Campaign, _run?.FindReported(draft.Campaign));
-        var values = _view.Choice.Inputs;
-        _view = _view with { Inputs = inputs.All, Settings = inputs.GetSettings(values) };
-        if (values.Count == 0)
+        if (_view.Choice.Edits.Count == 0)
         {
-            return draft;
+            return text;
         }
 
-        if (_view.Book is { Lender: null } or { Proposal: not null })
+        var (edited, errors) = await text.EditAsync(ListInputs(text.Campaign), _view.Choice.Edits);
+        _errors.AddRange(errors.Values);
+        var choice = _view.Choice with { Edits = [.. errors.Keys] };
+        if (edited.Text != text.Text)
         {
-            _view = _view with { Choice = _view.Choice.Adopt(draft.Text), Text = draft.Text, Fingerprint = "" };
+            choice = _view.Book is null ? choice with { EditedText = edited.Text } : choice.Adopt(edited.Text);
+            _view = _view with { Book = null };
         }
 
-        _view = _view with { Book = null };
-        try
-        {
-            var changed = await WriteAsync(draft, inputs.Apply(values));
-            var lenders = CampaignLender.Find(changed.Campaign);
-            _view = _view with { Book = BookChangeView.FromLenders(_view.Choice, lenders) };
-            return changed;
-        }
-        catch (CampaignException e) when (inputs.FindLabel(e.Diagnostics[0]) is { } label)
-        {
-            throw Reject($"{label}: {e.Diagnostics[0].Message}");
-        }
+        _view = _view with { Choice = choice };
+        return edited;
     }
 
-    /// <summary>A text as the user writes it, and the campaign that it defines.</summary>
-    private sealed record Draft(string Text, Campaign Campaign);
+    private WhatIfInputs ListInputs(Campaign campaign) => new(campaign, _run?.FindReported(campaign));
+
+    private WhatIfView Show(WhatIfText text) => _view with
+    {
+        Text = text.Text,
+        Fingerprint = WhatIfChoice.ComputeHash(text.Campaign.Text),
+        Inputs = ListInputs(text.Campaign),
+        Book = _view.Book ?? BookChangeView.FromLenders(_view.Choice, CampaignLender.Find(text.Campaign)),
+        Remedies = Remedy.List(text.Campaign, _run?.Findings ?? []),
+        Campaign = _errors.Count == 0 ? text.Campaign : null,
+        Error = _errors.Count == 0 ? null : string.Join('\n', _errors),
+    };
 
     /// <summary>The campaign of a run, with the settings that it reports if it has no current configuration.</summary>
-    private sealed record OpenedRun(Campaign Campaign, double[]? Reported)
+    private sealed record OpenedRun(Campaign Campaign, double[]? Reported, IReadOnlyList<OpenFinding> Findings)
     {
         /// <summary>Returns the reported settings, unless an edit has changed the sweep.</summary>
         public double[]? FindReported(Campaign edited)
         {
             static IEnumerable<(string, double)> ListLevels(Campaign campaign) => campaign.Sweep.Axes.SelectMany(
                 axis => Enumerable.Range(0, axis.Levels), (axis, level) => (axis.Name, axis.Value(level)));
-            return Reported is not null && ListLevels(edited).SequenceEqual(ListLevels(Campaign)) ? Reported : null;
+            var isSame = edited.Current is null && ListLevels(edited).SequenceEqual(ListLevels(Campaign));
+            return isSame ? Reported : null;
         }
     }
 }

@@ -46,7 +46,10 @@ internal static class WhatIfRoutes
         app.MapPost($"{PageUrls.WhatIf}/download", async (HttpContext http, CancellationToken cancellationToken) =>
         {
             var choice = WhatIfChoice.Read(await http.Request.ReadFormAsync(cancellationToken));
-            return CampaignDownload.Create(await WhatIfLoader.LoadAsync(cache, http, choice));
+            var view = await WhatIfLoader.LoadAsync(cache, http, choice);
+            return view.OmitsEdits
+                ? http.Page<WhatIfPage, WhatIfView>(view with { Error = $"Nothing was downloaded.\n{view.Error}" })
+                : CampaignDownload.Create(view);
         }).RunInQueue();
         app.MapPost($"{PageUrls.WhatIf}/live", async (HttpContext http, CancellationToken cancellationToken) =>
         {
@@ -58,7 +61,7 @@ internal static class WhatIfRoutes
     private static async Task<IResult> StartAsync(RunCache cache, HttpContext http, WhatIfChoice choice)
     {
         // A text without other changes is submitted as it was written.
-        if (choice is { EditedText: { } text, Inputs.Count: 0, BookChanges: [], Fingerprint: "" })
+        if (choice is { EditedText: { } text, Edits.Count: 0, ChangesBook: false, Fingerprint: "" })
         {
             return await EditorRoutes.RedirectToRunAsync(http, text, EditorRoutes.StartAsync(cache, http, text));
         }
@@ -77,12 +80,12 @@ internal static class WhatIfRoutes
     {
         var view = await WhatIfLoader.LoadAsync(cache, http, choice);
         await WhatIfStream.WriteEventAsync(http, "page", http.RenderPage<WhatIfPage, WhatIfView>(view));
-        if (view.Campaign is { } campaign)
+        if (view is { Campaign: { } campaign, Inputs: { } inputs })
         {
             http.RequireSubmitter();
             try
             {
-                await SimulateAsync(cache, http, campaign, view.Settings, stop);
+                await SimulateAsync(cache, http, campaign, inputs, stop);
             }
             catch (CampaignException e)
             {
@@ -94,8 +97,7 @@ internal static class WhatIfRoutes
     }
 
     private static async Task SimulateAsync(
-        RunCache cache, HttpContext http, Campaign campaign, IReadOnlyDictionary<string, string> settings,
-        CancellationToken stop)
+        RunCache cache, HttpContext http, Campaign campaign, WhatIfInputs inputs, CancellationToken stop)
     {
         if (campaign.Limits.Count + campaign.Objectives.Count == 0)
         {
@@ -103,9 +105,11 @@ internal static class WhatIfRoutes
         }
 
         // The changes are already part of the campaign, so that a run has exactly the same values.
-        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion([settings]));
+        var settings = inputs.ShownSettings;
+        var today = inputs.ReplacedSettings;
+        var whatIf = WhatIf.Create(campaign, new WhatIfQuestion(today.Count > 0 ? [today, settings] : [settings]));
         var rows = await WhatIfStream.RunAsync(cache, http, whatIf, stop).ToListAsync(stop);
-        if (rows[0].Error is { } error)
+        if (rows.Find(row => row.Error is not null)?.Error is { } error)
         {
             throw new GridException(GridErrorCode.Invalid, error);
         }
@@ -117,7 +121,13 @@ internal static class WhatIfRoutes
                 + "size, so estimates would miss its losses; lengthen the horizon, or run all checks");
         }
 
-        var estimates = ComponentRenderer.Render<EstimateTable, EstimateView>(ListEstimates(campaign, rows));
+        string[] headings = (today.Count, settings.Count) switch
+        {
+            ( > 0, _) => ["Today", "Proposed"],
+            (_, 0) => ["Today"],
+            _ => ["As shown"],
+        };
+        var estimates = ComponentRenderer.Render<EstimateTable, EstimateView>(ListEstimates(campaign, headings, rows));
         await WhatIfStream.WriteEventAsync(http, "estimates", estimates);
 
         var simulator = cache.Source.CreateSimulator(http.Caller());
@@ -130,12 +140,13 @@ internal static class WhatIfRoutes
 
     /// <summary>Returns the limits and other objectives in the file's order, so that no row moves with a slider.
     /// </summary>
-    private static EstimateView ListEstimates(Campaign campaign, List<WhatIfRow> rows)
+    private static EstimateView ListEstimates(Campaign campaign, string[] headings, List<WhatIfRow> rows)
     {
         MetricRow Read(Metric metric)
         {
-            var reading = metric.Read(rows.First(row => row.Measure == metric.Name).Estimate);
-            return new MetricRow(metric, [reading], reading);
+            var cases = rows.Where(row => row.Measure == metric.Name).OrderBy(row => row.Case);
+            Reading[] readings = [.. cases.Select(row => metric.Read(row.Estimate))];
+            return new MetricRow(metric, readings, readings[^1]);
         }
 
         var limits = Metric.FromLimits(campaign);
@@ -143,7 +154,8 @@ internal static class WhatIfRoutes
             .ExceptBy(limits.Select(limit => limit.Name), objective => objective.Name);
         List<MetricRow> estimates = [.. limits.Concat(objectives).Select(Read)];
         bool BreachesFailureLoss(LimitSpec limit, MetricRow row) =>
-            campaign.Measures[limit.Measure].Figure?.FailedAsset is not null && row.Readings[0].Mark == Verdict.Fail;
-        return new EstimateView(estimates, campaign.Limits.Zip(estimates, BreachesFailureLoss).Contains(true));
+            campaign.Measures[limit.Measure].Figure?.FailedAsset is not null && row.Reported.Mark == Verdict.Fail;
+        var isBreached = campaign.Limits.Zip(estimates, BreachesFailureLoss).Contains(true);
+        return new EstimateView(headings, estimates, isBreached);
     }
 }

@@ -25,11 +25,20 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     /// <summary>The lender, if the book belongs to a campaign.</summary>
     public CampaignLender? Lender { get; private init; }
 
-    /// <summary>All changes, or null if the fields have none or one is invalid.</summary>
+    /// <summary>All changes if the request has some, and null if none is left or one is invalid.</summary>
     public BookComparison? Proposal { get; private init; }
 
-    /// <summary>The changes of the campaign's own proposal that the fields do not replace.</summary>
-    public IReadOnlyList<string> KeptChanges { get; private init; } = [];
+    /// <summary>The changes of the text and of the request, each as ASSET.TERM=VALUE.</summary>
+    public IReadOnlyList<string> Changes { get; private init; } = [];
+
+    /// <summary>The proposed value of the chosen term, or an empty text.</summary>
+    public string ProposedValue => Changes.Select(change => change.Split('=', 2))
+        .FirstOrDefault(parts => parts[0] == $"{Choice.Subject}.{Choice.Term}")?[^1] ?? "";
+
+    /// <summary>The reason why the list lacks the threshold of the chosen asset, or null.</summary>
+    public string? Note => Settings.Any(setting => GetSubject(setting) == Choice.Subject && setting.Mode is null)
+        ? DescribeIdle(new BookSetting(BookTerm.LiquidationThreshold, Choice.Subject), Book)
+        : null;
 
     /// <summary>The value of the chosen term today, in a form that can be typed.</summary>
     public string CurrentValue { get; private init; } = "";
@@ -38,9 +47,13 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     public string? OtherState { get; private init; }
 
     public ChangeSummary? Summary =>
-        Error is null && (Proposal ?? Stated) is { } changes ? ChangeSummary.Create(changes) : null;
+        Error is null && (Proposal ?? Lender?.FindProposal()) is { } changes ? ChangeSummary.Create(changes) : null;
 
-    public IReadOnlyList<TextTable> Reserves => ReserveTables.Create(Book);
+    public IReadOnlyList<TextTable> Reserves => field ??= ReserveTables.Create(Book);
+
+    /// <summary>The figures of the accounts. They stand in for those of the reserves if the files give none.</summary>
+    public ExposureText? Exposure =>
+        Reserves.Count == 0 && Book.Accounts.Count > 0 ? new(new BookExposure(Book)) : null;
 
     /// <summary>The lists of the form. One without options is hidden.</summary>
     public IEnumerable<SelectField> Fields
@@ -58,9 +71,6 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
         }
     }
 
-    /// <summary>The campaign's own proposal for the book, or null.</summary>
-    private BookComparison? Stated { get; init; }
-
     private IReadOnlyList<CampaignLender> Lenders { get; init; } = [];
 
     private IReadOnlyList<BookSetting> Settings { get; init; } = [];
@@ -68,7 +78,7 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     /// <summary>Returns the tab for the chosen lender or else the first, or null if there is none.</summary>
     internal static BookChangeView? FromLenders(WhatIfChoice choice, IReadOnlyList<CampaignLender> lenders) =>
         lenders.OrderBy(lender => lender.Instance.Name != choice.Lender).FirstOrDefault() is { } chosen
-            ? FromBook(choice, chosen.Book, chosen.FindProposal()) with { Lenders = lenders, Lender = chosen }
+            ? FromBook(choice, chosen.Book, chosen.FindProposedTerms()) with { Lenders = lenders, Lender = chosen }
             : null;
 
     /// <summary>Returns the tab for a book, with the changes applied to it. They join a stated proposal.</summary>
@@ -76,26 +86,24 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
     {
         var settings = BookSetting.List(book)
             .Where(setting => setting.IsCap || setting.Mode is not null || setting.GetValue(book) < Quantity.None)
-            .ToList();
+            .Where(setting => DescribeIdle(setting, book) is null).ToList();
         var chosen = settings.MinBy(s => (GetSubject(s) != given.Subject, GetTerm(s) != given.Term))!;
         var choice = given with { Subject = GetSubject(chosen), Term = GetTerm(chosen) };
-
-        // A value that was typed for another term must not be applied to this one.
-        choice = choice == given ? choice : choice with { Value = "" };
         var view = new BookChangeView(choice, book) { Settings = settings, CurrentValue = Format(chosen, book) };
         if (chosen.GetUnit(book) is null)
         {
             view = view with { OtherState = TermText.FormatValue(chosen, 1 - chosen.GetValue(book)) };
         }
 
-        var changes = choice.BookChanges;
-        static string GetName(string change) => change.Split('=')[0].Trim();
-        var kept = (stated?.Changes ?? []).Select(Format).ExceptBy(changes.Select(GetName), GetName);
-        view = view with { Stated = stated, KeptChanges = [.. kept] };
+        static string[] Merge(IEnumerable<string> changes) =>
+            Array.FindAll(WhatIfChoice.KeepLatest(changes), change => !change.EndsWith('='));
+        view = view with { Changes = Merge((stated?.Changes ?? []).Select(Format).Concat(choice.Changes)) };
+        var all = Merge(view.Changes.Concat(choice.MoreChanges));
         try
         {
-            var proposal = changes.Length > 0 ? ChangeParser.Parse(book, view.KeptChanges.Concat(changes)) : null;
-            return view with { Proposal = proposal, Error = proposal is null ? null : FindIdleThreshold(proposal) };
+            var proposal = choice.ChangesBook && all.Length > 0 ? ChangeParser.Parse(book, all) : null;
+            var errors = (proposal?.Changes ?? []).Select(change => DescribeIdle(change.Setting, book));
+            return view with { Proposal = proposal, Error = errors.FirstOrDefault(error => error is not null) };
         }
         catch (FormatException e)
         {
@@ -103,23 +111,27 @@ public sealed record BookChangeView(WhatIfChoice Choice, PositionBook Book)
         }
     }
 
-    /// <summary>Returns the error for a threshold that neither a position nor a new loan has, or null.</summary>
-    private static string? FindIdleThreshold(BookComparison proposal)
+    /// <summary>Returns the error for a term that neither a position nor a new loan has, or null.</summary>
+    private static string? DescribeIdle(BookSetting setting, PositionBook book)
     {
-        var book = proposal.Current.Book;
-        bool IsIdle(string asset)
+        var isBonus = setting.Term == BookTerm.LiquidationBonus;
+        var isOwnTerm = isBonus || setting.Term is BookTerm.LiquidationThreshold;
+        var index = isOwnTerm && setting.Mode is null ? book.IndexOfAsset(setting.Asset!) : -1;
+        if (index < 0 || book.Assets[index].Supplied is not null)
         {
-            var index = book.IndexOfAsset(asset);
-            var pledges = book.Accounts.SelectMany(account => account.Holdings)
-                .Where(holding => holding.Asset == index && holding.Supplied > 0).ToList();
-            return book.Assets[index].Supplied is null && pledges.Count > 0
-                && pledges.TrueForAll(holding => holding.Threshold is not null);
+            return null;
         }
 
-        var idle = proposal.Changes.Select(change => change.Setting).FirstOrDefault(
-            setting => setting is { Term: BookTerm.LiquidationThreshold, Mode: null } && IsIdle(setting.Asset!));
-        return idle is null ? null : $"Every position in {idle.Asset} has a threshold of its own, so this change "
-            + $"reaches none. Clear it, and set the threshold cut of {idle.Asset} on the tab Inputs or YAML.";
+        var pledges = book.Accounts.SelectMany(account => account.Holdings)
+            .Where(holding => holding.Asset == index && holding.Supplied > 0);
+        if (!pledges.Any() || pledges.Any(holding => (isBonus ? holding.Bonus : holding.Threshold) is null))
+        {
+            return null;
+        }
+
+        var remedy = isBonus ? "" : $" Instead, set the threshold cut of {setting.Asset} on the tab Inputs.";
+        return $"Every position in {setting.Asset} has its own {TermText.GetName(setting)}, so that of the asset "
+            + $"reaches none.{remedy}";
     }
 
     private static string Format(BookChange change)

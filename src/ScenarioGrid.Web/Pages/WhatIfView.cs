@@ -8,8 +8,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="Choice">The fields.</param>
 /// <param name="Sources">The files, runs and examples that can be opened.</param>
 /// <param name="CanRun">Whether the user may simulate.</param>
-public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value, string Text)> Sources, bool CanRun)
-    : IPageView
+public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<CampaignLink> Sources, bool CanRun) : IPageView
 {
     internal const string InputsTab = "inputs";
     internal const string BookTab = "book";
@@ -18,7 +17,7 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     private const string Title = "What if";
 
     /// <summary>The largest number of fields of a group that are not folded.</summary>
-    private const int MaxShownFields = 6;
+    private const int MaxShownFields = 12;
 
     public PageFrame Frame =>
         (Choice.Run is { } run ? PageFrame.ForRun(run, PageUrls.WhatIf) : new(Title, PageUrls.WhatIf)) with
@@ -27,38 +26,24 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
             Scripts = ["codemirror.js", "editor.js", "what-if.js"],
         };
 
-    /// <summary>The text of the campaign, to which the changes on the other tabs apply.</summary>
+    /// <summary>The text of the campaign, with all valid edits.</summary>
     public string Text { get; init; } = "";
-
-    /// <summary>The text with those changes, which the editor shows. It is null if they could not be made.</summary>
-    public string? ChangedText { get; init; }
 
     /// <summary>The hash of the text if it is that of the source.</summary>
     public string OpenedHash => Choice is { EditedText: null, AwaitsText: false } ? WhatIfChoice.ComputeHash(Text) : "";
 
-    /// <summary>The hash of the opened campaign with its files, or null if it could not be opened.</summary>
+    /// <summary>The hash of the campaign with its files, or null if it could not be opened.</summary>
     public string? Fingerprint { get; init; }
 
-    /// <summary>The tab whose fields describe the latest edit, or an empty text.</summary>
-    public string EditedTab => Choice switch
-    {
-        { Inputs.Count: > 0 } => InputsTab,
-        _ when Choice.BookChanges.Length > 0 || Book is { Lender: null } => BookTab,
-        _ => "",
-    };
+    /// <summary>True if the campaign's files differ from those with which the link was made.</summary>
+    public bool HasOtherFiles { get; init; }
 
-    /// <summary>The edits on Inputs. They stay in the form while the campaign has no fields.</summary>
-    public IEnumerable<(string Name, string Value)> KeptInputs =>
-        Choice.Inputs.Select(input => (WhatIfChoice.InputPrefix + input.Key, input.Value));
+    /// <summary>The edits that the form keeps while their tab has no fields.</summary>
+    public IEnumerable<(string Name, string Value)> Kept =>
+        [.. Inputs is null ? KeptEdits : [], .. Book is null ? KeptChanges.Where(kept => kept.Value.Length > 0) : []];
 
-    /// <summary>The edits on Book, likewise.</summary>
-    public IEnumerable<(string Name, string Value)> KeptChanges =>
-    [
-        ("lender", Choice.Lender), ("subject", Choice.Subject), ("term", Choice.Term), ("value", Choice.Value),
-        ("more", Choice.More),
-        ("protocol", Choice.Protocol == WhatIfChoice.DefaultProtocol ? "" : $"{Choice.Protocol}"),
-        .. Choice.Changes.Select(change => ("change", change)),
-    ];
+    /// <summary>True if the text lacks an edit of the user.</summary>
+    public bool OmitsEdits => Error is not null && (Choice.Edits.Count > 0 || Choice.ChangesBook);
 
     /// <summary>The reason why a tab has no fields, or null if the campaign was opened.</summary>
     public string? Obstacle => this switch
@@ -71,16 +56,16 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     /// <summary>The tab of the lender's book, or null if there is no book.</summary>
     public BookChangeView? Book { get; init; }
 
-    /// <summary>The inputs of the campaign with their values before the user's changes.</summary>
-    public IReadOnlyList<WhatIfInput> Inputs { get; init; } = [];
+    /// <summary>The inputs of the text, or null if it is invalid.</summary>
+    public WhatIfInputs? Inputs { get; init; }
 
-    /// <summary>The campaign with all changes, or null after an error.</summary>
+    /// <summary>The reasons why the campaign cannot pass yet.</summary>
+    public IReadOnlyList<Remedy> Remedies { get; init; } = [];
+
+    /// <summary>The campaign with all edits, or null after an error.</summary>
     public Campaign? Campaign { get; init; }
 
-    /// <summary>The shown settings, unless they are the campaign's proposal or current configuration.</summary>
-    public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>();
-
-    /// <summary>The reason why the campaign or a change was rejected, or null.</summary>
+    /// <summary>The reasons why the campaign or some edits were rejected, one on each line, or null.</summary>
     public string? Error { get; init; }
 
     /// <summary>The maximum size of an uploaded input file, or null if the server accepts none.</summary>
@@ -91,26 +76,36 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
     {
         InputsTab or BookTab or YamlTab => Choice.Tab,
         _ when Book is { Lender: null } => BookTab,
-        _ => Inputs.Count > 0 ? InputsTab : YamlTab,
+        _ => Inputs is null ? YamlTab : InputsTab,
     };
 
     public IEnumerable<LinkView> Tabs =>
         [CreateTab("Inputs", InputsTab), CreateTab("Book", BookTab), CreateTab("YAML", YamlTab)];
 
-    public SelectField SourceField => new("source", "Campaign", Choice.Source, Sources);
-
     public string ResetUrl => PageUrls.ForWhatIf(Choice.Source);
 
-    public IEnumerable<InputSection> Sections => Inputs.GroupBy(GetTitle).Select(CreateSection);
+    public IEnumerable<InputSection> Sections => (Inputs?.All ?? []).GroupBy(GetTitle).Select(CreateSection);
+
+    private IEnumerable<(string Name, string Value)> KeptEdits =>
+        Choice.Edits.Select(edit => (WhatIfChoice.GetFieldName(edit.Kind, edit.Name), edit.Value));
+
+    private IEnumerable<(string Name, string Value)> KeptChanges =>
+    [
+        ("lender", Choice.Lender), ("subject", Choice.Subject), ("term", Choice.Term), ("more", Choice.More),
+        ("protocol", Choice.Protocol == WhatIfChoice.DefaultProtocol ? "" : $"{Choice.Protocol}"),
+        .. Choice.Changes.Select(change => ("change", change)),
+    ];
 
     private static string GetTitle(WhatIfInput input) => input.Group switch
     {
-        InputGroup.Terms => "Terms",
-        InputGroup.Stress when input.Cases.Length > 0 => $"Only in {input.Cases}",
+        InputGroup.Varied => "Compared settings",
+        InputGroup.System => $"Parameters of {input.Section}",
+        InputGroup.Stress when input.Section.Length > 0 => $"Only in {input.Section}",
         InputGroup.Stress => "Shocks and attacks",
         InputGroup.Markets => "Liquidity and markets",
         InputGroup.Oracles => "Oracles",
         InputGroup.Limits => "Limits",
+        InputGroup.Simulation => "Simulation",
         _ => "Other parameters",
     };
 
@@ -119,27 +114,12 @@ public sealed record WhatIfView(WhatIfChoice Choice, IReadOnlyList<(string Value
 
     private InputSection CreateSection(IGrouping<string, WhatIfInput> group)
     {
-        var fields = group.Select(input => new InputField(input, Choice.Inputs.GetValueOrDefault(input.Name))).ToList();
-        var shown = Math.Min(MaxShownFields, group.Count(input => input.IsMain));
-        return new InputSection(group.Key, fields[..shown], fields[shown..]);
+        var rows = group.Select(input => new InputRow(input, Choice.Edits)).ToList();
+        var shown = group.First().Group switch
+        {
+            InputGroup.Varied or InputGroup.Limits => rows.Count,
+            _ => Math.Min(MaxShownFields, group.Count(input => input.IsMain)),
+        };
+        return new InputSection(group.Key, rows[..shown], rows[shown..]);
     }
-}
-
-/// <summary>The fields of one group of inputs.</summary>
-/// <param name="Title">The heading.</param>
-/// <param name="Shown">The fields that are always visible.</param>
-/// <param name="Folded">The others.</param>
-public sealed record InputSection(string Title, IReadOnlyList<InputField> Shown, IReadOnlyList<InputField> Folded);
-
-/// <summary>The field of an input.</summary>
-/// <param name="Input">The input.</param>
-/// <param name="Typed">The user's value, or null.</param>
-public sealed record InputField(WhatIfInput Input, string? Typed)
-{
-    public string Id => WhatIfChoice.InputPrefix + Input.Name;
-
-    public string Value => Typed ?? Input.Value;
-
-    /// <summary>The name in the form. An unchanged field has none, so that it never overrides an edited text.</summary>
-    public string? Name => Value == Input.Value ? null : Id;
 }

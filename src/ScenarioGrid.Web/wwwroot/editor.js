@@ -1,5 +1,5 @@
 // The campaign editor of the page What if. It completes names from the schema, and marks errors at their lines.
-// It shows the text with the changes of the other tabs. The text area receives that text when the user edits it.
+// The text area holds the text, into which the page also writes the changes of the other tabs.
 (() => {
   'use strict';
   const area = document.querySelector('textarea');

@@ -1,23 +1,20 @@
-// The page What if. After each edit it posts the form, and shows the parts of the answer as they arrive.
+// The page What if. After each edit it posts the form, adopts the text of the answer, and shows its other parts as they
+// arrive. A field has a name, and so is posted, only while its value is not in that text.
 // WhatIfRoutes.cs describes the events, and WhatIfChoice.cs the state. A newer request cancels the older one.
 (() => {
   'use strict';
-  const [form, opener, inputsTab, inputFields, bookTab, yamlTab, search, error, estimates, map, share] = [
-    'question', 'open', 'inputs-tab', 'input-fields', 'book-tab', 'yaml-tab', 'search', 'error', 'estimates',
-    'live-map', 'share',
+  const [form, inputsTab, inputFields, bookTab, search, error, estimates, map, share] = [
+    'question', 'inputs-tab', 'input-fields', 'book-tab', 'search', 'error', 'estimates', 'live-map', 'share',
   ].map(id => document.getElementById(id));
   const { text: area, opened, fingerprint } = form.elements;
-  const panels = { inputs: inputsTab, book: bookTab, yaml: yamlTab };
   const typingDelay = 400;
   let request;
   let timer;
-  let editedTab = form.dataset.editedTab; // the tab whose fields are not yet part of the text area
-  let changedText = form.dataset.changedText ?? area.value; // the text area with those fields
-  let areInputsOutdated = false; // true from a change of the text or the book until its inputs are shown
+  let edited; // the control of the latest edit
   let areFilesVerified = 'fingerprint' in form.dataset;
 
   const showText = text => {
-    changedText = text;
+    area.value = text;
     area.dispatchEvent(new CustomEvent('showtext', { detail: text }));
   };
 
@@ -36,13 +33,13 @@
   };
 
   const hasEdits = () => !opened.value
-    || [...new FormData(form)].some(([name, value]) => value && /^(set\..*|value|state|more|change)$/.test(name));
+    || [...new FormData(form)].some(([name, value]) => value && /^(\w+\..*|more|change)$/.test(name));
 
   const createUrl = async () => {
     const omitted = ['text', 'opened', ...(hasEdits() ? [] : ['fingerprint'])];
-    const query = new URLSearchParams([...new FormData(form)].filter(([name, value]) => value && !omitted.includes(name)));
-    if (opened.value) return `${location.pathname}?${query}`;
-    return `${location.pathname}?${query}&edited=1#${await pack(area.value)}`;
+    const isKept = ([name, value]) => (value || name.includes('.')) && !omitted.includes(name);
+    const url = `${new URL('what-if', document.baseURI)}?${new URLSearchParams([...new FormData(form)].filter(isKept))}`;
+    return opened.value ? url : `${url}&edited=1#${await pack(area.value)}`;
   };
 
   let saved = Promise.resolve();
@@ -57,12 +54,12 @@
   const filterFields = () => {
     const normalise = text => text.toLowerCase().replace(/[\s-]/g, '');
     const words = search.value.split(/\s+/).filter(Boolean).map(normalise);
-    for (const label of inputFields.querySelectorAll('label')) {
+    for (const label of inputFields.querySelectorAll('.field > label')) {
       label.parentElement.hidden = !words.every(word => normalise(`${label.textContent}|${label.title}`).includes(word));
     }
     for (const group of inputFields.querySelectorAll('fieldset, details')) {
       group.hidden = !group.querySelector('.fields > :not([hidden])');
-      if (group.matches('details')) group.open = words.length > 0 || group.querySelector('[data-stated][name]') !== null;
+      if (group.matches('details')) group.open = words.length > 0 || group.querySelector('[aria-invalid], .varied, :focus') !== null;
     }
     inputsTab.classList.toggle('searching', words.length > 0);
     document.getElementById('no-match').hidden = !words.length || !!inputFields.querySelector('fieldset:not([hidden])');
@@ -70,7 +67,7 @@
 
   // --- Sliders. Each writes into its text field, which alone is submitted. ---
 
-  const moveSliders = () => inputsTab.querySelectorAll('[type=range]').forEach(slider => {
+  const moveSliders = () => inputsTab.querySelectorAll('[type=range]:not([hidden])').forEach(slider => {
     const text = document.getElementById(slider.dataset.for).value;
     const [, number, suffix] = /^([+-]?[\d.]*)(.*)$/.exec(text.replace(/[\s,]/g, ''));
     const hasSameUnit = number !== '' && suffix === slider.dataset.suffix.replace(/\s/g, '');
@@ -106,24 +103,49 @@
     if (html !== undefined && part.innerHTML !== html) part.innerHTML = html;
   };
 
-  const unlockTabs = () => Object.values(panels).forEach(panel => { panel.inert = false; });
+  const listControls = panel => [...panel.querySelectorAll(':is(input, select)[id]')];
 
-  // Fields are replaced only if they have changed on another tab, so that the one in use keeps the focus.
+  // A panel is replaced only if it needs other controls. Even then the field in use stays, with its caret.
+  const replaceControls = (panel, page) => {
+    const listIds = root => listControls(root).map(control => control.id).sort().join();
+    if (listControls(panel).length && listIds(panel) === listIds(page.getElementById(panel.id))) return;
+    const focused = panel.contains(document.activeElement) ? document.activeElement : null;
+    panel.innerHTML = page.getElementById(panel.id).innerHTML;
+    if (panel === inputFields) filterFields();
+    const successor = focused?.id && document.getElementById(focused.id);
+    if (!successor) return;
+    successor.closest('details')?.setAttribute('open', '');
+    successor.replaceWith(focused);
+    focused.focus();
+  };
+
+  // The fields of the input in use keep what was typed, and a slider keeps its range while it moves.
+  const showControls = (panel, page) => {
+    replaceControls(panel, page);
+    for (const control of listControls(panel)) {
+      const source = page.getElementById(control.id);
+      const isSlider = control.type === 'range';
+      if (isSlider && control === edited) continue;
+      for (const name of ['name', 'aria-invalid', 'placeholder', 'hidden', 'min', 'max', 'step', 'data-suffix']) {
+        if (source.hasAttribute(name)) control.setAttribute(name, source.getAttribute(name));
+        else control.removeAttribute(name);
+      }
+      if (source.closest('.varied')) control.closest('.field').classList.add('varied');
+      if (isSlider || control.closest('.field').contains(edited)) continue;
+      if (control.matches('select')) copy(control, page);
+      if (control.value !== source.value) control.value = source.value;
+    }
+  };
+
   const showPage = html => {
     const page = new DOMParser().parseFromString(html, 'text/html');
-    const state = page.getElementById('question').dataset;
-    const differsIn = selector => !page.querySelector(selector) !== !document.querySelector(selector);
-    if (areInputsOutdated || differsIn('[data-stated]')) {
-      copy(inputFields, page);
-      filterFields();
-    }
-    if (differsIn('#book-form') || !page.getElementById('book-form')) copy(bookTab, page);
+    const answer = page.getElementById('question');
+    [inputFields, bookTab].forEach(panel => showControls(panel, page));
     document.querySelectorAll('[data-live]').forEach(part => copy(part, page));
-    if ('changedText' in state) showText(state.changedText);
-    areInputsOutdated = false;
-    areFilesVerified = 'fingerprint' in state;
-    if (areFilesVerified) fingerprint.value = state.fingerprint;
-    unlockTabs();
+    showText(answer.elements.text.value);
+    opened.value = answer.elements.opened.value;
+    areFilesVerified = 'fingerprint' in answer.dataset;
+    if (areFilesVerified) fingerprint.value = answer.dataset.fingerprint;
     moveSliders();
     saveUrl();
   };
@@ -163,7 +185,6 @@
       if (signal.aborted) return;
       error.textContent = `The simulation could not be completed: ${problem.message}`;
     }
-    unlockTabs();
     // A result that was not replaced belongs to other values.
     [estimates, map].filter(part => part.hasAttribute('aria-busy')).forEach(part => showResult(part, ''));
   };
@@ -182,94 +203,93 @@
 
   // --- Edits ---
 
-  const clearProposedValue = () => bookTab.querySelectorAll('[name=value], [name=state]')
-    .forEach(field => { field.value = ''; });
-
-  const clearChanges = () => {
-    bookTab.querySelectorAll('[name=change]').forEach(field => field.removeAttribute('name'));
-    bookTab.querySelectorAll('[name=more]').forEach(field => { field.value = ''; });
-    clearProposedValue();
-  };
-
-  // An edit on another tab than the last makes the earlier edits part of the text.
-  const beginEdit = tab => {
-    if (editedTab === tab) return;
-    if (editedTab && tab !== 'yaml') area.value = changedText;
-    if (editedTab || tab === 'yaml') opened.value = '';
-    if (editedTab === 'inputs') inputFields.querySelectorAll('[name]').forEach(field => field.removeAttribute('name'));
-    if (editedTab === 'book') clearChanges();
-    editedTab = tab === 'yaml' ? '' : tab;
-  };
-
-  // The other tabs show an earlier state until the answer arrives, so they cannot be edited.
-  const finishEdit = (tab, delay) => {
-    Object.entries(panels).forEach(([name, panel]) => { panel.inert = name !== tab; });
-    areInputsOutdated ||= tab !== 'inputs';
+  const finishEdit = control => {
+    edited = control;
     fingerprint.value = '';
     share.textContent = 'Copy link';
     clearTimeout(saveTimer);
     saveTimer = setTimeout(saveUrl, 100); // Browsers limit the rate at which the URL changes.
-    scheduleUpdate(delay);
+    scheduleUpdate(['text', 'textarea'].includes(control.type) ? typingDelay : 0);
   };
 
-  const getDelay = field => (field.type === 'text' ? typingDelay : 0);
+  // The next answer replaces the container.
+  const addEdit = (container, name, value) =>
+    container.append(Object.assign(document.createElement('input'), { type: 'hidden', name, value }));
 
   search.addEventListener('input', filterFields);
 
-  inputFields.addEventListener('input', event => {
-    const field = event.target.type === 'range' ? writeSliderValue(event.target) : event.target;
-    beginEdit('inputs');
+  inputFields.addEventListener('input', ({ target }) => {
+    const field = target.type === 'range' ? writeSliderValue(target) : target;
+    // The proposed value is repeated, because the text forgets it when today's value passes through it.
+    const proposed = field.closest('.field').querySelector('[id^="propose."]');
+    for (const posted of proposed?.value ? [field, proposed] : [field]) posted.name = posted.id;
     moveSliders();
-    if (field.value === field.dataset.stated) field.removeAttribute('name');
-    else field.name = field.id;
-    finishEdit('inputs', getDelay(field));
+    finishEdit(target);
   });
 
   bookTab.addEventListener('input', ({ target }) => {
-    if (['lender', 'subject', 'term'].includes(target.name)) clearProposedValue();
-    else beginEdit('book');
-    finishEdit('book', getDelay(target));
+    if (['value', 'state'].includes(target.id)) {
+      const changes = document.getElementById('changes');
+      const term = `${form.elements.subject.value}.${form.elements.term.value}=`;
+      [...changes.querySelectorAll('input')].filter(old => old.value.startsWith(term)).forEach(old => old.remove());
+      addEdit(changes, 'change', term + target.value);
+    } else {
+      target.name = target.id;
+    }
+    finishEdit(target);
   });
 
-  bookTab.addEventListener('click', ({ target }) => {
-    if (target.id !== 'add') return;
-    const { subject, term, value, state } = form.elements;
-    const change = `${subject.value}.${term.value}=${value.value || state.value}`;
-    target.before(Object.assign(document.createElement('input'), { type: 'hidden', name: 'change', value: change }));
-    clearProposedValue();
-    finishEdit('book', 0);
+  form.addEventListener('click', ({ target }) => {
+    if (target.matches('.vary')) {
+      target.parentElement.classList.add('varied');
+      target.parentElement.querySelector('.other > :last-child').focus();
+    } else if (target.dataset.name) {
+      addEdit(target.closest('[data-live]'), target.dataset.name, target.dataset.value);
+      finishEdit(target);
+    }
   });
 
   area.addEventListener('edited', () => {
-    beginEdit('yaml');
-    changedText = area.value;
-    finishEdit('yaml', typingDelay);
+    // The changes to the files of a book are in the text, from which the user continues.
+    if (opened.value) bookTab.querySelectorAll('[name=change], [name=more]').forEach(old => old.removeAttribute('name'));
+    opened.value = '';
+    finishEdit(area);
   });
 
   // Files that are added to repair a link must be those of the link.
   area.addEventListener('fileschanged', () => {
     if (areFilesVerified) fingerprint.value = '';
-    areInputsOutdated = true;
     scheduleUpdate(0);
   });
 
   share.hidden = false;
   share.addEventListener('click', async () => {
     await saveUrl();
-    const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
-    share.textContent = isCopied ? 'Copied' : 'Copy the address of this page';
+    // The path of a session ends with it, and belongs to this browser alone.
+    const link = `${location.origin}/what-if${location.search}${location.hash}`;
+    const isCopied = await navigator.clipboard?.writeText(link).then(() => true, () => false);
+    if (isCopied) share.textContent = 'Copied';
+    else prompt('Copy this link:', link);
   });
 
-  document.getElementById('reset').addEventListener('click', event => {
-    if (hasEdits() && !confirm('Discard your changes? Back restores them.')) event.preventDefault();
+  document.addEventListener('click', event => {
+    const isDiscarding = event.target.closest('#reset, #sources a') && hasEdits();
+    if (isDiscarding && !confirm('Discard your changes? Back restores them.')) event.preventDefault();
   });
 
   // Enter in a field must not start a run.
   form.addEventListener('keydown', event => {
     if (event.key === 'Enter' && event.target.matches('input:not([type=file]), select')) event.preventDefault();
   });
-  form.addEventListener('submit', ({ submitter }) => submitter?.id === 'download' || cancel());
-  opener.addEventListener('submit', cancel);
+
+  // A second click must not start a second run.
+  const runButton = form.querySelector('.main');
+  form.addEventListener('submit', ({ submitter }) => {
+    if (submitter !== runButton) return;
+    cancel();
+    runButton.disabled = true;
+  });
+  addEventListener('pageshow', () => runButton?.removeAttribute('disabled'));
 
   // --- Tabs ---
 
@@ -290,18 +310,16 @@
 
   const restoreText = async () => {
     try {
-      area.value = await unpack(location.hash.slice(1));
+      showText(await unpack(location.hash.slice(1)));
     } catch {
       error.textContent = 'This link is incomplete, and the campaign cannot be read from it. Copy the whole link.';
       return;
     }
-    showText(area.value);
     scheduleUpdate(0);
   };
 
   addEventListener('hashchange', () => location.reload());
   moveSliders();
-  showText(changedText);
 
   // An error of the server's page, such as a rejected run, stays until the next edit.
   if (!opened.value && !area.value) restoreText();
