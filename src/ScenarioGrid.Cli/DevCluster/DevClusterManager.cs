@@ -154,7 +154,10 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
                 continue;
             }
 
-            var httpPort = port + number - 1 ?? FreePort.Reserve();
+            // Open pages recover if a silo returns on its old port.
+            var exited = before?.Silos.FirstOrDefault(s => s.Number == number);
+            var httpPort = port + number - 1
+                ?? (exited is null ? FreePort.Reserve() : FreePort.Prefer(exited.Http.Port));
             var ports = new SiloPorts(FreePort.Reserve(), FreePort.Reserve(), httpPort);
             var silo = StartSilo(state, number, ports, count);
             started.Add(silo.Process);

@@ -13,12 +13,16 @@ public sealed record ClusterDocument(
     /// <summary>The silos that were lost recently, newest first.</summary>
     public IReadOnlyList<LostSilo>? Lost { get; init; }
 
+    /// <summary>The silos that have recently left in good order, newest first.</summary>
+    public IReadOnlyList<LostSilo>? Left { get; init; }
+
     /// <summary>Creates the document for a status.</summary>
     public static ClusterDocument From(ClusterStatus status) => new(
         [.. status.Silos.Select(SiloDocument.From)], status.Running, status.TasksReady, status.TasksRunning,
         DateTimeOffset.FromUnixTimeMilliseconds(status.StoreMs))
     {
         Lost = status.Lost,
+        Left = status.Left,
     };
 
     /// <summary>Converts the document back to a status.</summary>
@@ -26,5 +30,6 @@ public sealed record ClusterDocument(
         new([.. Silos.Select(s => s.ToStatus())], Running, TasksReady, TasksRunning, Time.ToUnixTimeMilliseconds())
         {
             Lost = [.. Lost ?? []],
+            Left = [.. Left ?? []],
         };
 }

@@ -21,6 +21,14 @@ public sealed record ClusterStatus(
         init;
     }
 
+    /// <summary>The silos that have recently left in good order, as after SIGTERM, newest first.</summary>
+    [Id(6)]
+    public LostSilo[] Left
+    {
+        get => field ?? [];
+        init;
+    }
+
     /// <summary>
     /// Load imbalance: the throughput of the busiest working silo divided by the mean of all working silos.
     /// </summary>

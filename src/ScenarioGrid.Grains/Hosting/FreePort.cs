@@ -29,6 +29,21 @@ public static class FreePort
         return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
+    /// <summary>Returns a port of the loopback address if it can still be opened, and otherwise another.</summary>
+    public static int Prefer(int port)
+    {
+        try
+        {
+            using var listener = new TcpListener(IPAddress.Loopback, port);
+            listener.Start();
+            return port;
+        }
+        catch (SocketException)
+        {
+            return Reserve();
+        }
+    }
+
     private static void LeaveInTimeWait(TcpListener listener)
     {
         using var client = new Socket(listener.LocalEndpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);

@@ -87,7 +87,7 @@ internal abstract partial class RegisteredInstanceGrain(
 
         var first = VersionHistory.Select(state, new(from ?? second.Summary.Version - 1), Key.Name);
         return SnapshotComparison.Compare(
-            first.Summary, await ReadBodyAsync(first), second.Summary, await ReadBodyAsync(second));
+            first.Summary, await ReadBodyAsync(first), second.Summary, await ReadBodyAsync(second), context.Catalog);
     }
 
     public Task SubscribeAsync(string monitor, GrainId subscriber) => LockAsync(async state =>

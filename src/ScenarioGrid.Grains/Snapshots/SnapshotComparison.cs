@@ -1,8 +1,12 @@
 using System.Globalization;
+using System.Text;
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.DataFormats;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Grains.Snapshots;
 
@@ -20,9 +24,9 @@ internal static class SnapshotComparison
     private static readonly string[] Series = ["debtBelowHealth", "liquidatableAfter", "aboveCollateralAfter"];
 
     public static SnapshotDiff Compare(
-        SnapshotSummary from, SnapshotBody first, SnapshotSummary to, SnapshotBody second)
+        SnapshotSummary from, SnapshotBody first, SnapshotSummary to, SnapshotBody second, ComponentCatalog catalog)
     {
-        var parameters = CompareParameters(first.Content, second.Content);
+        var parameters = CompareParameters(first.Content, second.Content, catalog);
         var figures = CompareFigures(first.Answers.Figures, second.Answers.Figures);
         var changed = Array.FindAll(figures, change => change.From?.Text != change.To?.Text && !IsTechnical(change));
         var visible = changed.DistinctBy(change => (GetSeries(change), change.From?.Text, change.To?.Text))
@@ -48,18 +52,39 @@ internal static class SnapshotComparison
         return new SnapshotDiff(from, to, parameters, figures, [.. sentences]);
     }
 
-    private static ParameterChange[] CompareParameters(SnapshotContent first, SnapshotContent second)
+    private static ParameterChange[] CompareParameters(
+        SnapshotContent first, SnapshotContent second, ComponentCatalog catalog)
     {
         var before = ListValues(first);
         var after = ListValues(second);
         var changes = after.Keys.Union(before.Keys)
             .Select(name => new ParameterChange(name, before.GetValueOrDefault(name), after.GetValueOrDefault(name)));
-        return [.. changes.Where(change => change.From != change.To)];
+        var kind = catalog.Components.GetValueOrDefault(after.GetValueOrDefault("kind", ""));
+        return [.. changes.Where(change => change.From != change.To && !IsSameQuantity(change, kind))];
+    }
+
+    /// <summary>Returns true if two texts give a parameter the same value, as "2h" and "120m" do.</summary>
+    private static bool IsSameQuantity(ParameterChange change, ComponentKind? kind)
+    {
+        var parameter = kind?.Parameters.FirstOrDefault(known => known.Name == change.Name);
+        var problems = new DiagnosticBag();
+        double? Read(string? text) => parameter is not null && text is not null
+            && SpecReader.Read(change.Name, Encoding.UTF8.GetBytes(text), problems) is { } node
+                ? new ValueReader(problems).Read(node, parameter)
+                : null;
+        return Read(change.From) is { } from && Read(change.To) is { } to && Axis.IsSame(from, to);
     }
 
     private static OrderedDictionary<string, string> ListValues(SnapshotContent content)
     {
         var values = InstanceDefinition.Flatten(content.Definition);
+        (string Name, string? Text)[] identity =
+            [("chain", content.FindChain()), ("asset", content.Asset), ("quoteAsset", content.QuoteAsset)];
+        foreach (var (name, text) in identity.Where(entry => entry.Text is not null))
+        {
+            values[name] = text!;
+        }
+
         if (content.Venues is { } venues)
         {
             values[RouterVenues.Slot] = $"[{string.Join(", ", venues)}]";

@@ -20,7 +20,9 @@ public sealed record LendingPolicy
     public static double ParseDollars(string text)
     {
         var number = text.EndsWith("USD", StringComparison.Ordinal) ? text[..^"USD".Length].TrimEnd() : text;
-        return Amount.Parse(number) is { } dollars and > 0 and <= BookSetting.MaxCapValue
+        var dollars = Amount.Parse(number)
+            ?? throw new FormatException($"{Diagnostic.Quote(text)} is not an amount; write one such as 3M or 250000");
+        return dollars is > 0 and <= BookSetting.MaxCapValue
             ? dollars
             : throw new FormatException(FormattableString.Invariant(
                 $"{Diagnostic.Quote(text)} must be above 0 and at most {BookSetting.MaxCapValue:N0} USD, such as 3M"));

@@ -20,12 +20,17 @@ internal static class LoginRoutes
 {
     private const string Path = LoginSessions.LoginPath;
     private const string Cookie = LoginSessions.CookieName;
+    private const string UsedParameter = "used";
+
+    private const string UsedLink =
+        "This link has been used or has expired. Each link logs in one browser. Get a new link, or enter a token.";
 
     public static void MapLogin(this IEndpointRouteBuilder routes)
     {
         var app = routes.MapGroup("").AllowAnonymous().WithMetadata(new BrowserPageMetadata()).ExcludeFromDescription()
             .AddEndpointFilter(PageRoutes.HandleErrorsAsync);
-        app.MapGet(Path, (HttpContext http) => http.Page<LoginPage, LoginView>(new LoginView("")));
+        app.MapGet(Path, (HttpContext http) =>
+            http.Page<LoginPage, LoginView>(new(http.Request.Query.ContainsKey(UsedParameter) ? UsedLink : "")));
         app.MapPost(Path, LogInAsync);
         app.MapPost("/logout", LogOutAsync);
         routes.MapPost("/api/v1/login-secrets", (HttpContext http, LoginSecrets secrets) =>
@@ -49,6 +54,12 @@ internal static class LoginRoutes
             && services.GetRequiredService<AcceptedTokens>().FindById(tokenId) is { } token)
         {
             await StartSessionAsync(http, services.GetRequiredService<LoginSessions>(), token);
+        }
+        else if (!http.Request.Cookies.ContainsKey(Cookie))
+        {
+            var login = QueryString.Create("next", SessionCookie.GetPageWithoutSecret(http.Request));
+            http.Response.Redirect($"{http.Request.PathBase}{Path}{login.Add(UsedParameter, "1")}");
+            return;
         }
 
         SessionCookie.RedirectWithoutSecret(http);

@@ -100,12 +100,16 @@ internal static class MonitorPageRoutes
         var from = choice.From
             ?? (await registry.ListSnapshotsAsync(status.Id, version, caller)).FirstOrDefault()?.Version;
         var diff = from is null ? null : await registry.DiffSnapshotsAsync(status.Id, from, version, caller);
-        return new SnapshotsView(status, choice, snapshot, answers, diff)
+        var view = new SnapshotsView(status, choice, snapshot, answers, diff) { Page = page, HasOlder = hasOlder };
+        try
         {
-            Page = page,
-            HasOlder = hasOlder,
-            Split = await SplitBlock.ReadAsync(registry, status, choice.Sale, caller),
-        };
+            return view with { Split = await SplitBlock.ReadAsync(registry, status, choice.Sale, caller) };
+        }
+        catch (GridException e) when (e.Code == GridErrorCode.Invalid && status.Venues is not null)
+        {
+            var usual = await SplitBlock.ReadAsync(registry, status, sale: null, caller);
+            return view with { Split = usual, SaleError = e.Message };
+        }
     }
 
     private static async Task<MonitorStatus[]> ListMonitorsAsync(HttpContext http) =>

@@ -31,6 +31,8 @@ public sealed class ClusterView(
 
     public IReadOnlyList<LostRow> Lost => field ??= [.. cluster.Lost.Select(CreateLostRow)];
 
+    public IReadOnlyList<LostRow> Left => field ??= [.. cluster.Left.Select(CreateLostRow)];
+
     public IEnumerable<SiloRow> Silos => cluster.Silos.Select(CreateSiloRow);
 
     public IReadOnlyList<CampaignRow> Campaigns => field ??= [.. running.Select(CreateCampaignRow)];
@@ -61,7 +63,8 @@ public sealed class ClusterView(
     };
 
     private LostRow CreateLostRow(LostSilo silo) => new(
-        silo.Silo, silo.Host, FormattableString.Invariant($"{silo.Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC"),
+        silo.Label is null ? silo.Silo : $"{silo.Label} ({silo.Silo})", silo.Host,
+        FormattableString.Invariant($"{silo.Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC"),
         RunStatusView.FormatDuration(Math.Max(0, cluster.StoreMs - silo.Time.ToUnixTimeMilliseconds()) / 1000.0));
 
     private CampaignRow CreateCampaignRow(RunStatusView run)

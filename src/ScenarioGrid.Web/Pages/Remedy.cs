@@ -15,7 +15,8 @@ public sealed record Remedy(string Text, string Action, WhatIfEdit? Edit = null)
     internal static IReadOnlyList<Remedy> List(Campaign campaign, IEnumerable<OpenFinding> findings)
     {
         var remedies = campaign.MissingInputs.Select(input => new Remedy(
-            $"The campaign lacks {input}.", "I have settled this", new(EditKind.Settled, "", input))).ToList();
+            $"The campaign lacks {input}. Check that the fields state it correctly.", "They do",
+            new(EditKind.Settled, "", input))).ToList();
         if (campaign is { IsDraft: true, MissingInputs.Count: 0, HasMaterialAdjustment: false })
         {
             remedies.Add(new Remedy(

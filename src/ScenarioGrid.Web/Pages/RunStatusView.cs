@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
@@ -69,6 +70,18 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { Owner.Length: > 0 } => Gap,
         _ => $"{Gap} {Resumption}",
     };
+
+    /// <summary>The question that precedes a cancellation.</summary>
+    public string CancelQuestion => run.Owner.Length > 0 ? $"Cancel {run.Id} of {run.Owner}?" : $"Cancel {run.Id}?";
+
+    /// <summary>The reason for which a campaign on a cluster was cancelled, or null.</summary>
+    public string? Cancellation => run is { State: "cancelled", Owner.Length: > 0 } ? run.Verdict : null;
+
+    /// <summary>The page on which the user can accept what the run lacks, or null if no edit there settles it.
+    /// </summary>
+    public string? RemedyUrl => IsCompleted && run.Reason is StatusReason.Draft or StatusReason.LimitMissing
+        ? PageUrls.ForWhatIf(WhatIfChoice.RunPrefix + run.Id)
+        : null;
 
     private string Resumption => $"Continue with: scenariogrid resume {run.Id}";
 

@@ -60,14 +60,16 @@ internal static class SessionCookie
         http.Response.Cookies.Delete(name, new CookieOptions { Path = http.Request.PathBase + "/" });
 
     /// <summary>Redirects to the requested page without its one-time secret.</summary>
-    public static void RedirectWithoutSecret(HttpContext http)
+    public static void RedirectWithoutSecret(HttpContext http) =>
+        http.Response.Redirect(http.Request.PathBase.ToUriComponent() + GetPageWithoutSecret(http.Request));
+
+    /// <summary>Returns the path and the query of a request, without the session's path and the secret.</summary>
+    public static string GetPageWithoutSecret(HttpRequest request)
     {
-        var request = http.Request;
         var query = QueryString.Create(request.Query.Where(parameter => parameter.Key != SecretParameter));
 
         // A URL that starts with two slashes would name another host.
-        var page = new PathString("/" + request.Path.Value?.TrimStart('/', '\\'));
-        http.Response.Redirect(request.PathBase + page + query);
+        return new PathString("/" + request.Path.Value?.TrimStart('/', '\\')) + query;
     }
 
     private static bool IsLoopback(string host) => IPAddress.TryParse(host.Trim('[', ']'), out var address)

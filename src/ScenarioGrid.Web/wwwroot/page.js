@@ -106,6 +106,11 @@
     });
   };
 
+  addEventListener('submit', event => {
+    const question = event.target.dataset.confirm;
+    if (question && !confirm(question)) event.preventDefault();
+  });
+
   document.addEventListener('visibilitychange', () => (document.hidden ? unsubscribe() : refresh()));
   subscribe();
 })();

@@ -82,9 +82,10 @@ internal sealed class Browser : IAsyncDisposable
     }
 
     /// <summary>Opens a page whose context can open more tabs with the same cookies and storage.</summary>
+    /// <remarks>It accepts the certificate of a <see cref="TlsProxy"/>.</remarks>
     public async Task<IPage> OpenTabAsync(string url)
     {
-        var context = await _browser.NewContextAsync();
+        var context = await _browser.NewContextAsync(new() { IgnoreHTTPSErrors = true });
         context.SetDefaultTimeout(TimeoutMilliseconds);
         var page = await context.NewPageAsync();
         await page.GotoAsync(url);

@@ -24,9 +24,16 @@ public sealed partial class ClusterPageTests
         await Expect(campaignLink).ToBeFocusedAsync();
         await _site.AssertHealthyAsync(page, $"cluster-{width}-{scheme}");
 
-        // When the server stops responding, the page keeps its content and shows a warning.
+        // Playwright declines the question whether to cancel.
+        await campaignLink.ClickAsync();
+        await page.GetByText("Cancel run").ClickAsync();
+        Assert.DoesNotContain(nameof(ICampaignService.CancelAsync), _service.Calls);
+        await page.GoBackAsync();
+        await Expect(siloCount).ToBeVisibleAsync();
+
+        // When the server stops responding, the page no longer counts any silo as working.
         await _site.StopAsync();
         await Expect(page.Locator("#offline")).ToBeVisibleAsync();
-        await Expect(siloCount).ToBeVisibleAsync();
+        await Expect(siloCount).ToBeHiddenAsync();
     }
 }

@@ -7,8 +7,11 @@ namespace ScenarioGrid.Cli.Tests.Pages;
 internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
 {
     private const string Markup = FakeMonitors.Markup;
+    private const string Router = "optimal-router";
 
     public int Versions { get; set; } = 120;
+
+    public bool HasRouter { get; set; }
 
     public Task<InstanceStatus[]> ListInstancesAsync(Caller caller)
     {
@@ -16,12 +19,17 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
         var refresh = new RefreshStatus(schedule, false, now.AddMinutes(-5), now.AddMinutes(-5), null, 0);
         var failure = refresh with { Error = "the endpoint did not respond" + Markup, Failures = 3 };
         var latest = CreateSummary(Versions);
+        InstanceStatus router = new("router", "local", InstanceCategory.Venue, Router, latest, Versions, 1, null, [])
+        {
+            Venues = ["weth-usdc"],
+        };
         return Task.FromResult<InstanceStatus[]>(
         [
             new("aave", "local", InstanceCategory.Protocol, "cdp-lending", latest, Versions, 1, refresh, ["lender"]),
             new("safe", "local", InstanceCategory.Bridge, "multisig", null, 0, 0, failure, []),
             new("wormhole", "local", InstanceCategory.Bridge, "multisig", latest, Versions, 1, null, []),
             new("weth-usdc", "local", InstanceCategory.Venue, "constant-product", latest, Versions, 1, null, []),
+            .. HasRouter ? [router] : Array.Empty<InstanceStatus>(),
         ]);
     }
 
@@ -40,8 +48,8 @@ internal sealed class FakeRegistry(DateTimeOffset now) : IRegistryService
         return Task.FromResult(new Snapshot(instance, summary, content));
     }
 
-    public Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller) =>
-        throw new NotSupportedException();
+    public Task<RouterSplit> GetSplitAsync(string instance, double? sale, Caller caller) => Task.FromResult(
+        new RouterSplit([new("weth-usdc", null, true, null)], [new(sale ?? 1e6, [500], 5)]));
 
     public Task<InstanceAnswers> GetAnswersAsync(string instance, int? version, Caller caller)
     {

@@ -56,6 +56,34 @@ public sealed class LocalClusterTests : IAsyncLifetime
     }
 
     [SkippableFact]
+    public async Task Behind_a_TLS_proxy_an_operator_estimates_a_bridge_and_a_viewer_can_only_edit_its_link()
+    {
+        await using var browser = await Browser.StartAsync();
+        (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
+        var (viewer, line) = TokenFile.CreateToken("bob", Role.Viewer, DateTimeOffset.UtcNow.AddDays(1));
+        await File.AppendAllLinesAsync(Files.AcceptedTokensFile, [line]);
+        using var proxy = new TlsProxy(State.Urls[0]);
+        var page = await browser.OpenTabAsync($"{proxy.Address}what-if?source=example/bridge&secret=used");
+        await page.SetViewportSizeAsync(360, 800);
+        await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("has been used");
+        await LogInAsync(page);
+
+        await page.Locator("[id='set.bridge.signers']").FillAsync("9");
+        await page.Locator("[id='set.bridge.threshold']").FillAsync("5");
+        await Expect(page.Locator("#estimates:not([aria-busy])")).ToContainTextAsync("Annual loss");
+        await Expect(page).ToHaveURLAsync(new Regex("^https:.*edited=1#"));
+        await Expect(page.GetByText("Log out")).ToBeInViewportAsync(new() { Ratio = 1 });
+        await Browser.SaveScreenshotAsync(page, "what-if-proxy");
+
+        page = await browser.OpenTabAsync(page.Url);
+        await page.GetByLabel("Token").FillAsync(viewer);
+        await page.GetByLabel("Token").PressAsync("Enter");
+        await Expect(page.Locator("[id='set.bridge.threshold']")).ToHaveValueAsync("5");
+        await Expect(page.Locator("#error")).ToContainTextAsync("read-only");
+        await Expect(page.GetByRole(AriaRole.Button, new() { Name = "Run all checks" })).ToHaveCountAsync(0);
+    }
+
+    [SkippableFact]
     public async Task Logging_out_ends_the_sessions_of_earlier_pages_and_of_other_tabs()
     {
         await using var browser = await Browser.StartAsync();
@@ -104,7 +132,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
         Assert.Contains("was lost at", status.Error, StringComparison.Ordinal);
         var advice = Regex.Match(status.Error, "restart it with: scenariogrid (.*)").Groups[1].Value;
         (await RunAsync(advice.Split(' '))).Expect(ExitCode.Ok);
-        Assert.Equal(2, State.Urls.Count);
+        Assert.Equal(killed.Http, State.Urls[1]);
 
         // Silos that leave are not lost.
         (await RunAsync("cluster", "down")).Expect(ExitCode.Ok);

@@ -34,6 +34,20 @@ public sealed partial class MonitorPagesTests : IAsyncLifetime
         "(?s)wormhole: upgrade.*>\\$300M<.*>unknown<", await _site.Client.GetStringAsync("/instances/local:wormhole"));
 
     [Theory]
+    [InlineData("2.5m", ">\\$2.5M<")]
+    [InlineData("1,000", ">\\$(1k|1,000)<")]
+    [InlineData("$250,000", ">\\$250k<")]
+    [InlineData("much", "is not an amount.*>\\$1M<")]
+    public async Task The_page_of_a_router_has_its_venues_and_its_limit_whatever_the_sale(string sale, string expected)
+    {
+        _registry.HasRouter = true;
+
+        var page = await _site.Client.GetStringAsync($"/instances/local:router?sale={Uri.EscapeDataString(sale)}");
+
+        Assert.Matches($"(?s)Sellers receive.*instances/local%3Aweth-usdc.*Slippage limit.*5 %.*{expected}", page);
+    }
+
+    [Theory]
     [InlineData("/monitors", 200)]
     [InlineData("/monitors/lender", 200)]
     [InlineData("/monitors/lender?before=2", 200)]

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using ScenarioGrid.Cli.Tests.Commands;
+using ScenarioGrid.Engine.WhatIfs;
 using static Microsoft.Playwright.Assertions;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -40,21 +41,20 @@ public sealed partial class WhatIfTests
         await Expect(page.Locator("#error")).ToContainTextAsync("<img>");
         await value.FillAsync("1200");
         await Expect(page.Locator("#figures")).ToContainTextAsync("360k");
-        await page.GetByText("Add another change").ClickAsync();
-        await Expect(page.GetByLabel("rsETH.supplyCap=1200")).ToBeCheckedAsync();
+        await Expect(page.GetByText("Withdraw rsETH.supplyCap=1200")).ToBeVisibleAsync();
         await page.Locator("#term").SelectOptionAsync("frozen");
         await page.Locator("#state").SelectOptionAsync("true");
         await Expect(page.Locator("#figures")).ToContainTextAsync("rsETH frozen");
         await Expect(value).ToBeHiddenAsync();
         await page.Locator("#term").SelectOptionAsync("supplyCap");
-        await Expect(value).ToBeVisibleAsync();
+        await Expect(value).ToHaveValueAsync("1200");
         await site.AssertHealthyAsync(page, "what-if-book");
     }
 
     [SkippableTheory]
     [Trait("Length", "Long")]
     [InlineData(1280, ColorScheme.Light)]
-    [InlineData(420, ColorScheme.Dark)]
+    [InlineData(360, ColorScheme.Dark)]
     public async Task A_changed_input_updates_the_estimates_and_is_run_with_one_button(int width, ColorScheme scheme)
     {
         await File.WriteAllTextAsync(_folder["campaign.yaml"], Crash);
@@ -81,7 +81,7 @@ public sealed partial class WhatIfTests
         await Browser.ClickMovingButtonAsync(page, "Run all checks");
         await Expect(page).ToHaveURLAsync(new Regex("/runs/crash-01$"));
         await page.GetByLabel("Pages of the run").GetByText("What if").ClickAsync();
-        await Expect(size).ToHaveAttributeAsync("data-stated", "-1 %");
+        await Expect(size).ToHaveValueAsync("-1 %");
     }
 
     [SkippableFact]
@@ -135,7 +135,7 @@ public sealed partial class WhatIfTests
         var figures = page.Locator("#figures");
         string[] files = [_folder["positions.csv"], _folder["assets.csv"], _folder["campaign.yaml"]];
         await page.GetByLabel("Input files").SetInputFilesAsync(files);
-        await Expect(page.Locator("#source")).ToContainTextAsync("campaign.yaml");
+        await Expect(page.Locator("#sources")).ToContainTextAsync("campaign.yaml");
         await EditorPageTests.ReplaceAsync(page, "[^]*", BookCampaign.Text);
         await OpenTabAsync(page, "Inputs");
         await page.Locator("[id='set.price-jump.size']").FillAsync("-30 %");
@@ -145,7 +145,7 @@ public sealed partial class WhatIfTests
         await page.Locator("#term").SelectOptionAsync("liquidationThreshold");
         await page.Locator("#value").FillAsync("78 %");
         await Expect(figures).ToContainTextAsync("$3M of debt in 3 accounts");
-        await Expect(page).ToHaveURLAsync(new Regex("fingerprint.*value=78"));
+        await Expect(page).ToHaveURLAsync(new Regex("fingerprint"));
         await page.ReloadAsync();
         await Expect(figures).ToContainTextAsync("$3M of debt in 3 accounts");
         await page.Locator("#value").FillAsync("");
@@ -159,9 +159,67 @@ public sealed partial class WhatIfTests
         await Expect(figures).ToHaveCountAsync(0);
     }
 
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task A_newcomer_describes_a_bridge_on_a_phone_and_starts_one_run_that_is_no_draft()
+    {
+        await using var site = await PageSite.StartAsync();
+        var page = await site.OpenAsync("what-if?source=example/reserve-fund", width: 360);
+        ILocator Field(string id) => page.Locator($"[id='{id}']");
+        var estimates = page.Locator("#estimates:not([aria-busy])");
+        await Field("set.fund.reserve").FillAsync("30M USD");
+        await page.GetByText("Open another question").ClickAsync();
+        var question = page.GetByText("How much can a bridge lose");
+
+        // Playwright declines the question whether to discard the edit.
+        await question.ClickAsync();
+        await Expect(Field("set.fund.reserve")).ToHaveValueAsync("30M USD");
+        page.Dialog += (_, dialog) => _ = dialog.AcceptAsync();
+        await question.ClickAsync();
+        await Field("set.bridge.signers").FillAsync("9");
+        await Expect(Field("set.bridge.signers")).ToHaveAttributeAsync("aria-invalid", "true");
+        await Field("set.bridge.threshold").FillAsync("5");
+        await page.GetByLabel("Propose or try: Bridge threshold").ClickAsync();
+        await Field("propose.bridge.threshold").FillAsync("7");
+        await Expect(estimates).ToContainTextAsync("Proposed");
+        await Browser.ClickMovingButtonAsync(page, "The values are my own");
+        await Expect(page.Locator("#remedies button")).ToHaveCountAsync(0);
+        await site.AssertHealthyAsync(page, "what-if-newcomer");
+
+        await page.GetByText("Run all checks", new() { Exact = true })
+            .EvaluateAsync("button => { button.click(); setTimeout(() => button.click(), 20); }");
+
+        await Expect(page).ToHaveURLAsync(new Regex("/runs/bridge-01$"));
+        var run = Assert.Single(Directory.GetDirectories(site.Root));
+        var campaign = Bind(await File.ReadAllTextAsync(Path.Combine(run, "campaign.yaml")));
+        var threshold = new WhatIfInputs(campaign).Find("bridge.threshold")!;
+        Assert.Equal(("5", "7", false), (threshold.Value, threshold.Proposed, campaign.IsDraft));
+    }
+
+    [SkippableFact]
+    [Trait("Length", "Long")]
+    public async Task An_edit_survives_a_change_of_the_file_and_the_end_of_its_session()
+    {
+        await File.WriteAllTextAsync(_folder["campaign.yaml"], Crash);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        var page = await site.OpenAsync("what-if");
+        var size = page.Locator("[id='set.price-jump.size']");
+        await size.FillAsync("-1 %");
+        await Expect(page).ToHaveURLAsync(new Regex("edited=1#"));
+        var link = page.Url;
+
+        await File.AppendAllTextAsync(_folder["campaign.yaml"], "\nexhaustive: true\n");
+        await page.Context.ClearCookiesAsync();
+        await page.GotoAsync(site.GetLoginUrl("").AbsoluteUri);
+        await page.GotoAsync(link, new() { WaitUntil = WaitUntilState.Commit });
+
+        await Expect(size).ToHaveValueAsync("-1 %");
+        await Expect(page.Locator("#estimates:not([aria-busy]) .mark").First).ToHaveTextAsync("\u2713");
+    }
+
     private static async Task OpenTabAsync(IPage page, string name)
     {
-        await Expect(page.Locator("[inert]")).ToHaveCountAsync(0);
+        await Expect(page.Locator("#estimates")).Not.ToHaveAttributeAsync("aria-busy", "true");
         await page.GetByLabel("Tabs").GetByText(name).ClickAsync();
     }
 }

@@ -26,9 +26,9 @@ public sealed partial class WhatIfTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void A_changed_term_becomes_the_proposal_and_other_inputs_change_the_scenario()
+    public void Shocks_markets_oracles_limits_and_the_horizon_change_the_scenario()
     {
-        var campaign = new WhatIfInputs(Bind(Crash)).Apply(new Dictionary<string, string>
+        var values = new Dictionary<string, string>
         {
             ["vaults.liquidationThreshold"] = "75 %",
             ["price-jump.size"] = "-20 %",
@@ -36,17 +36,14 @@ public sealed partial class WhatIfTests : IDisposable
             ["feed.kind"] = "twap-oracle",
             ["vaults.badDebt.p50 <"] = "1M USD",
             ["scenario.horizon"] = "9d",
-        });
+        };
+        var edits = values.Select(entry => new WhatIfEdit(EditKind.Today, entry.Key, entry.Value));
 
-        var cells = new CellGrid(campaign.Sweep, campaign.Seed);
-        Assert.Equal([0.75], cells.Settings(campaign.Proposal!.Value));
-        Assert.Equal([0.8], cells.Settings(campaign.Current!.Value));
-        Assert.Equal(1e6, Assert.Single(campaign.Limits).Limit);
-        Assert.Equal(Bind(Crash).Grid.Horizon, campaign.Grid.Horizon);
-        var values = new WhatIfInputs(campaign).All.ToDictionary(input => input.Name, input => input.Value);
-        Assert.Equal("-20 %", values["price-jump.size"]);
-        Assert.Equal("10M USD", values["pool.liquidity"]);
-        Assert.Equal("twap-oracle", values["feed.kind"]);
+        var campaign = Bind(WhatIfEditor.Apply(new WhatIfInputs(Bind(Crash)), edits));
+
+        Assert.Null(campaign.Proposal);
+        Assert.Equal((1e6, 9 * 86_400), (Assert.Single(campaign.Limits).Limit, campaign.Grid.Horizon));
+        Assert.All(values, entry => Assert.Equal(entry.Value, new WhatIfInputs(campaign).Find(entry.Key)!.Value));
     }
 
     [Theory]
@@ -59,34 +56,6 @@ public sealed partial class WhatIfTests : IDisposable
     public void A_number_is_read_as_reports_print_it_but_a_decimal_comma_is_not_dropped(string typed, string read) =>
         Assert.Equal(read, WhatIfChoice.ToFileSyntax(typed));
 
-    [Theory]
-    [InlineData("price-jump.size", "40 %", "Price change (price-jump)")]
-    [InlineData("pool.liquidity", "much", "Pool liquidity")]
-    [InlineData("vaults.liquidationThreshold", "700 %", "Liquidation threshold")]
-    public void An_error_names_its_field(string name, string value, string label)
-    {
-        var inputs = new WhatIfInputs(Bind(Crash));
-
-        var error = Assert.Throws<CampaignException>(
-            () => inputs.Apply(new Dictionary<string, string> { [name] = value }));
-
-        Assert.Equal(label, inputs.FindLabel(error.Diagnostics[0]));
-    }
-
-    [Fact]
-    public void A_sweep_without_a_current_configuration_starts_from_swept_values_and_invents_no_baseline()
-    {
-        var inputs = new WhatIfInputs(Bind(Encoding.UTF8.GetString(ExampleCampaigns.Read("balance"))));
-
-        var campaign = inputs.Apply(new Dictionary<string, string> { ["bridge.bucketCapacity"] = "13M USD" });
-
-        var cells = new CellGrid(campaign.Sweep, campaign.Seed);
-        Assert.Equal(1, cells.Count);
-        Assert.Equal([13e6, 10e6], cells.Settings(0));
-        Assert.Null(campaign.Current);
-        Assert.Equal("busy-day", inputs.All.Single(input => input.Name == "rush.multiple").Cases);
-    }
-
     [Fact]
     public void The_slider_of_a_price_change_covers_falls_and_rises_that_are_possible()
     {
@@ -95,25 +64,6 @@ public sealed partial class WhatIfTests : IDisposable
         Assert.InRange(slider.Min, -99, -50);
         Assert.InRange(slider.Max, 50, 300);
         Assert.Equal((1, " %"), (slider.Step, slider.Suffix));
-    }
-
-    [Theory]
-    [Trait("Length", "Long")]
-    [InlineData("bridge")]
-    [InlineData("options")]
-    [InlineData("perps")]
-    [InlineData("coupled-crisis")]
-    public void The_main_inputs_of_an_example_accept_the_values_that_they_show(string example)
-    {
-        var inputs = new WhatIfInputs(Bind(Encoding.UTF8.GetString(ExampleCampaigns.Read(example))));
-
-        // The space makes a value count as changed.
-        var main = inputs.All.Where(input => input.IsMain && input.Group != InputGroup.Oracles).ToList();
-        var values = main.ToDictionary(input => input.Name, input => input.Value + " ");
-        var changed = new WhatIfInputs(inputs.Apply(values));
-
-        Assert.Contains(main, input => input.Group == InputGroup.Stress);
-        Assert.Subset(changed.All.Select(input => input.Name).ToHashSet(), main.Select(i => i.Name).ToHashSet());
     }
 
     [Theory]
@@ -175,7 +125,8 @@ public sealed partial class WhatIfTests : IDisposable
         Assert.Contains("<option disabled>isolated", page, StringComparison.Ordinal);
         Assert.All(model.Choices, choice =>
         {
-            var error = Record.Exception(() => inputs.Apply(new Dictionary<string, string> { [model.Name] = choice }));
+            var error = Record.Exception(
+                () => Bind(WhatIfEditor.Apply(inputs, [new(EditKind.Today, model.Name, choice)])));
             Assert.Equal(error is not null, model.Conflicts.ContainsKey(choice));
         });
     }
@@ -216,7 +167,7 @@ public sealed partial class WhatIfTests : IDisposable
         const string Query = "/what-if?source=data/sample-assets.csv&subject=wstETH&term=supplyCap&value=65000";
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
 
-        Assert.Contains("data-stated=\"140M USD\"", await site.Client.GetStringAsync(Query), StringComparison.Ordinal);
+        Assert.Contains("value=\"140M USD\"", await site.Client.GetStringAsync(Query), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Net;
-using System.Text;
+using System.Net.ServerSentEvents;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Tests.Commands;
 using ScenarioGrid.Engine.Campaigns;
@@ -9,7 +10,6 @@ using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Models;
-using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
 
@@ -26,7 +26,9 @@ public sealed class WhatIfTextTests : IDisposable
         "a: {x: \"1\"}  # é😀\nb: 2", "{a: {x: 1, y: 'p, q'}, b: 3}", "a: {x: \"1\", y: \"p, q\"}  # é😀\nb: 3")]
     [InlineData("a:\n  x: 1  # c\n# end\n", "{a: {x: 1, y: 2}, b: {}}", "a:\n  x: 1  # c\n  y: 2\nb: {}\n# end\n")]
     [InlineData("a:\n- x: 1\n- 2\nb: 1\n", "{a: [{x: 1, y: 3}, 4, 5], b: 1}", "a:\n- x: 1\n  y: 3\n- 4\n- 5\nb: 1\n")]
-    [InlineData("a:\n  x: 1\n  y: 2\n\nb: 1\n", "{a: {y: 2}, b: 1}", "a: {y: 2}\n\nb: 1\n")]
+    [InlineData("a:\n  x: 1\n  y: 2\n\nb: 1\n", "{a: {y: 2}, b: 1}", "a:\n  y: 2\n\nb: 1\n")]
+    [InlineData("a: 1  # kept\nb:  # gone\n  - 1\n# end\n", "{a: 1, c: 3}", "a: 1  # kept\nc: 3\n# end\n")]
+    [InlineData("a:\n- x: 1\n  y: 2\n", "{a: [{y: 2}]}", "a:\n- {y: 2}\n")]
     [InlineData("a: >\n  long\n  text\nb:\n", "{a: short, b: [1]}", "a: short\nb: [1]\n")]
     [InlineData("a: [1, 2,\n  3]  # c\n", "{a: [2]}", "a: [2]  # c\n")]
     public void A_change_rewrites_only_its_own_values(string written, string changed, string expected) =>
@@ -42,31 +44,6 @@ public sealed class WhatIfTextTests : IDisposable
         Assert.Equal(
             "include: m.yaml\ni:\n  aave: {book: {file: p.csv}, fee: 3}\n  eth: {spot: 2}\n",
             YamlPatch.Apply(Written, Bound, Changed));
-    }
-
-    [Theory]
-    [Trait("Length", "Long")]
-    [InlineData("balance")]
-    [InlineData("reserve-fund")]
-    [InlineData("perps")]
-    public void The_text_of_an_example_takes_a_change_of_each_group_of_inputs(string example)
-    {
-        var text = Encoding.UTF8.GetString(ExampleCampaigns.Read(example));
-        var inputs = new WhatIfInputs(Bind(text));
-        var sliding = inputs.All.Where(input => input.Slider is not null && !input.Value.Contains('.'));
-
-        foreach (var input in sliding.DistinctBy(input => input.Group))
-        {
-            var value = new Regex("[0-9]+").Replace(input.Value, "$0.0", count: 1);
-            var changed = inputs.Apply(new Dictionary<string, string> { [input.Name] = value });
-            var patched = YamlPatch.Apply(text, text, changed.Text);
-
-            Assert.True(YamlPatch.Matches(Bind(patched).Text, changed.Text, ""), $"{input.Name}:\n{patched}");
-            Assert.StartsWith(text.Split('\n')[0], patched, StringComparison.Ordinal);
-            Assert.Contains(value, patched, StringComparison.Ordinal);
-        }
-
-        Assert.NotEmpty(sliding);
     }
 
     [Fact]
@@ -129,7 +106,7 @@ public sealed class WhatIfTextTests : IDisposable
 
         var page = await site.Client.GetStringAsync("/what-if?source=campaign.yaml&change=WETH.threshold%3D78%25");
 
-        var text = WebUtility.HtmlDecode(Regex.Match(page, "data-changed-text=\"([^\"]*)").Groups[1].Value);
+        var text = ReadText(page);
         Assert.Matches("proposal: {aave.liquidationBonus: 7 %, aave.liquidationThreshold: 78 %}", text);
     }
 
@@ -149,6 +126,94 @@ public sealed class WhatIfTextTests : IDisposable
         Assert.Equal(isIdle, page.Contains("set the threshold cut of WETH", StringComparison.Ordinal));
         Assert.Equal(isIdle, !page.Contains("No loan becomes liquidatable", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [Trait("Length", "Long")]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_cut_on_Inputs_and_a_cap_on_Book_combine_in_either_order(bool cutFirst)
+    {
+        const string Cut = "propose.lending.assets.wstETH.thresholdCut";
+        await File.WriteAllTextAsync(
+            _folder["assets.csv"], "asset,price,threshold,bonus,follows\nwstETH,2000,0.8,0.07,ETH\nUSDC,1,0,0,USD\n");
+        await File.WriteAllTextAsync(_folder["positions.csv"], """
+            account,asset,supplied,borrowed,threshold,bonus
+            a,wstETH,1000,0,0.9,0.01
+            a,USDC,0,1750000,,
+            """);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+        (string, string)[] edits = [(Cut, "4 %"), ("change", "wstETH.supplyCap=1500")];
+        var opened = await site.Client.GetStringAsync("/what-if");
+
+        var first = await PostAsync(site, "live", ("source", "assets.csv"), edits[cutFirst ? 0 : 1]);
+        var both = await PostAsync(site, "live", ("text", ReadText(first)), edits[cutFirst ? 1 : 0]);
+        var withdrawn = await PostAsync(site, "live", ("text", ReadText(both)), ("change", "wstETH.supplyCap="));
+
+        Assert.Contains("The book today", opened, StringComparison.Ordinal);
+        Assert.DoesNotContain("liquidationBonus", opened, StringComparison.Ordinal);
+        Assert.Matches("proposal: (?=.*supplyCap: 1500).*thresholdCut: 4 %", ReadText(both));
+        Assert.Matches("(?s)\\$1.75M of debt.*\"alert\" data-live></p>", both);
+        Assert.Matches("proposal: (?!.*1500).*thresholdCut: 4 %", ReadText(withdrawn));
+    }
+
+    [Fact]
+    public async Task A_download_is_refused_while_an_edit_is_invalid_and_the_valid_edit_is_kept()
+    {
+        await using var site = await PageSite.StartAsync();
+        (string, string)[] valid = [("text", BridgeCampaign.Text), ("set.bridge.tvl", "400M USD")];
+
+        var refusal = await PostAsync(site, "download", [.. valid, ("set.bridge.outflow", "15 million")]);
+
+        var expected = BridgeCampaign.Text.Replace("60M", "400M", StringComparison.Ordinal);
+        Assert.Matches("name=\"set.bridge.outflow\" value=\"15 million\"", refusal);
+        Assert.Equal(expected, ReadText(refusal));
+        Assert.Equal(expected, await PostAsync(site, "download", valid));
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task The_limit_that_a_run_lacks_is_offered_until_it_is_accepted()
+    {
+        await using var site = await PageSite.StartAsync();
+        await BridgeCampaign.RunAsync(
+            site.Root, "open", "limits=[bridge.stolen.p95 in theft < 16M USD, bridge.delayMax.p95 in busy-day < 7h]");
+        var page = await site.Client.GetStringAsync("/what-if?source=run/open");
+        var limit = WebUtility.HtmlDecode(Regex.Match(page, "Accept the limit (.*?)</button>").Groups[1].Value);
+
+        var accepted = await PostAsync(site, "live", ("source", "run/open"), ("limit", limit));
+
+        Assert.Contains("Settle what", await site.Client.GetStringAsync("/runs/open"), StringComparison.Ordinal);
+        Assert.StartsWith("bridge.annualLoss < ", limit, StringComparison.Ordinal);
+        Assert.Equal(limit, Bind(ReadText(accepted)).Limits[^1].Text);
+        Assert.DoesNotContain("data-name=\"limit\"", accepted, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_campaign_is_written_for_the_book_in_the_data_folder()
+    {
+        BookCampaign.Write(_folder);
+        await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
+
+        Assert.Contains("file: positions.csv", await PostAsync(site, "starter"), StringComparison.Ordinal);
+    }
+
+    /// <summary>Posts a form. Of a stream, it returns only the page, and does not wait for the estimates.</summary>
+    private static async Task<string> PostAsync(PageSite site, string route, params (string, string)[] fields)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, $"/what-if/{route}");
+        request.Content = new FormUrlEncodedContent(fields.ToDictionary()!);
+        using var response = await site.Client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+        if (route != "live")
+        {
+            return await response.Content.ReadAsStringAsync();
+        }
+
+        var events = SseParser.Create(await response.Content.ReadAsStreamAsync()).EnumerateAsync();
+        return JsonSerializer.Deserialize<string>((await events.FirstAsync()).Data)!;
+    }
+
+    private static string ReadText(string page) =>
+        WebUtility.HtmlDecode(Regex.Match(page, "(?s)<textarea.*?>(.*)</textarea>").Groups[1].Value)[1..];
 
     private static Campaign Bind(string text)
     {

@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Monitoring;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
 using static ScenarioGrid.Grains.Tests.Instances.TestSnapshots;
 
@@ -69,6 +70,25 @@ public sealed class AnswerTests(RegistryFixture fixture)
 
         Assert.Equal("initialUtilisation changed from 0.05291 to 0.4028", Assert.Single(diff.Sentences));
         Assert.Empty((await Registry.DiffSnapshotsAsync("aave", 2, 3, _user)).Sentences);
+    }
+
+    [Fact]
+    public async Task A_difference_has_a_newly_stated_asset_but_not_another_way_to_write_a_value()
+    {
+        var time = Lender(40).Content.DataTime;
+        SnapshotContent[] versions =
+        [
+            new("{kind: multisig-bridge, tvl: 60M USD, detectionTime: 2h}", time.AddMinutes(-1)),
+            new("{kind: multisig-bridge, tvl: 60M USD, detectionTime: 120m}", time) { Asset = "WETH" },
+        ];
+        foreach (var content in versions)
+        {
+            await SnapshotTransfer.PushAsync(Registry, "safe", new(content, TableSet.Empty), _user);
+        }
+
+        var diff = await Registry.DiffSnapshotsAsync("safe", null, null, _user);
+
+        Assert.Equal(new("asset", null, "WETH"), Assert.Single(diff.Parameters));
     }
 
     [Fact]

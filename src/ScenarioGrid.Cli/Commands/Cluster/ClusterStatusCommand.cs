@@ -83,7 +83,8 @@ internal static class ClusterStatusCommand
 
         foreach (var lost in status.Lost)
         {
-            terminal.WriteMessage($"silo {lost.Silo} on {lost.Host} was lost at {FormatTime(lost.Time)}");
+            var label = lost.Label is null ? "" : $" ({lost.Label})";
+            terminal.WriteMessage($"silo {lost.Silo}{label} on {lost.Host} was lost at {FormatTime(lost.Time)}");
         }
 
         if (output == "table")

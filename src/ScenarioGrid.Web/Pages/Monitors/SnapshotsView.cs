@@ -1,5 +1,6 @@
 using ScenarioGrid.Client.Monitoring;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
@@ -15,6 +16,8 @@ namespace ScenarioGrid.Web.Pages.Monitors;
 public sealed record SnapshotsView(
     InstanceStatus Status, SnapshotChoice Choice, Snapshot Selected, InstanceAnswers Answers, SnapshotDiff? Diff)
 {
+    private const string SlippageKey = "slippageLimit";
+
     /// <summary>A page of the snapshots, newest first.</summary>
     public required IReadOnlyList<SnapshotSummary> Page { get; init; }
 
@@ -22,6 +25,15 @@ public sealed record SnapshotsView(
 
     /// <summary>The split of sales if the instance is a router, or else null.</summary>
     public RouterSplit? Split { get; init; }
+
+    /// <summary>The reason why the typed sale was rejected, or null.</summary>
+    public string? SaleError { get; init; }
+
+    /// <summary>The slippage limit of the selected version, or null if its kind has none.</summary>
+    public string? SlippageLimit => Kind?.Parameters.FirstOrDefault(p => p.Name == SlippageKey) is { } limit
+        ? InstanceDefinition.Flatten(Selected.Content.Definition).GetValueOrDefault(SlippageKey)
+            ?? $"{QuantityFormat.Input(limit.Default, limit.Unit)} (the default)"
+        : null;
 
     /// <summary>The kind of the instance, or null if this server does not know it.</summary>
     public ComponentKind? Kind { get; init; }

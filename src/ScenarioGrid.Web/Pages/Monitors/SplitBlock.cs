@@ -24,7 +24,7 @@ public static class SplitBlock
     {
         try
         {
-            double? size = string.IsNullOrWhiteSpace(sale) ? null : LendingPolicy.ParseDollars(sale.Trim());
+            double? size = string.IsNullOrWhiteSpace(sale) ? null : ParseSale(sale.Trim());
             var isRouter = status is { Category: InstanceCategory.Venue, Venues: not null };
             return isRouter || size is not null ? await registry.GetSplitAsync(status.Id, size, caller) : null;
         }
@@ -54,4 +54,12 @@ public static class SplitBlock
             "Warning", $"{venue.Name} {(venue.IsUsed ? "may have changed" : "is left out")}: {venue.Problem}."));
         return new TextBlock("split", "Split of a sale today", [table], [.. problems, new TextNote("Scope", Scope)]);
     }
+
+    /// <summary>Reads dollars as reports print them. An amount has no minutes, so "2.5m" means millions.</summary>
+    private static double ParseSale(string text) => LendingPolicy.ParseDollars(WhatIfChoice.ToFileSyntax(text switch
+    {
+        [.. var number, 'm' or 'b'] => number + char.ToUpperInvariant(text[^1]),
+        [.. var number, 'K'] => number + 'k',
+        _ => text,
+    }));
 }

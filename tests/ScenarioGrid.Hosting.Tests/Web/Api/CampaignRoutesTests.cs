@@ -101,7 +101,7 @@ public class CampaignRoutesTests
         Assert.Equal((5, new LogLine(1_767_225_600_123, "accepted")), (log.Next, Assert.Single(log.Lines)));
         var sent = await server.Service.GetClusterStatusAsync(Caller.Local);
         var read = (await GetJsonAsync<ClusterDocument>(client, "/api/v1/cluster")).ToStatus();
-        Assert.Equal(sent with { Silos = read.Silos, Lost = read.Lost }, read);
+        Assert.Equal(sent with { Silos = read.Silos, Lost = read.Lost, Left = read.Left }, read);
         Assert.Equal(sent.Lost, read.Lost);
         Assert.Equal(sent.Silos[0] with { Slots = read.Silos[0].Slots }, Assert.Single(read.Silos));
     }
