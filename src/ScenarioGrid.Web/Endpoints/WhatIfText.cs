@@ -62,14 +62,20 @@ internal sealed record WhatIfText(string Text, Campaign Campaign, Func<string, T
         return (edited, errors);
     }
 
-    /// <summary>Returns the label of the field that holds a place in the text, if that is a varied setting.</summary>
-    private static string? FindField(WhatIfInputs inputs, IReadOnlyList<string> keys) => keys switch
+    /// <summary>Returns the advice to change the field that holds a place in the text, if that is another field.
+    /// </summary>
+    private static string Advise(WhatIfInputs inputs, WhatIfEdit edit, IReadOnlyList<string> keys)
     {
-        ["sweep", var name, ..] when inputs.Find(name) is { } input => InputRow.GetLabel(input, EditKind.Tried),
-        ["presets", _, var name] when inputs.Find(name) is { Proposed.Length: > 0 } input =>
-            InputRow.GetLabel(input, EditKind.Proposed),
-        _ => null,
-    };
+        var (input, kind) = keys switch
+        {
+            ["sweep", var name, ..] => (inputs.Find(name), EditKind.Tried),
+            ["presets", _, var name] when inputs.Find(name) is { Proposed.Length: > 0 } other =>
+                (other, EditKind.Proposed),
+            _ => (null, edit.Kind),
+        };
+        var isOther = input is not null && (input.Name, kind) != (edit.Name, edit.Kind);
+        return isOther ? $". Change {InputRow.GetLabel(input!, kind)} too." : "";
+    }
 
     private string Patch(string changed) => YamlPatch.Apply(Text, Campaign.Text, changed);
 
@@ -84,15 +90,16 @@ internal sealed record WhatIfText(string Text, Campaign Campaign, Func<string, T
         try
         {
             changed = WhatIfEditor.Apply(inputs, edits);
-            return (await WriteAsync(changed), "");
+            var edited = await WriteAsync(changed);
+            return SweepConflict.Find(edited.Campaign) is { } conflict && SweepConflict.Find(Campaign) is null
+                ? (null, $"{subject}: {conflict.Message}{Advise(inputs, last, ["sweep", conflict.Setting])}")
+                : (edited, "");
         }
         catch (CampaignException e)
         {
             var error = e.Diagnostics[0];
             var keys = changed is null ? [] : YamlPatch.FindKeys(Patch(changed), error.Line, error.Column);
-            var isElsewhere = !keys.Contains(last.Name) || last.Kind == EditKind.Today;
-            var advice = isElsewhere && FindField(inputs, keys) is { } field ? $". Change {field} too." : "";
-            return (null, $"{subject}: {error.Message}{advice}");
+            return (null, $"{subject}: {error.Message}{Advise(inputs, last, keys)}");
         }
         catch (GridException e) when (e.Code == GridErrorCode.Invalid)
         {

@@ -82,7 +82,8 @@ public sealed class WhatIfTextTests : IDisposable
         const string Figure = "becomes liquidatable at once";
         BookCampaign.Write(_folder);
         await using var site = await PageSite.StartAsync(dataFolder: _folder.Path);
-        var fingerprint = Regex.Match(await site.Client.GetStringAsync(Link), "data-fingerprint=\"(\\w+)").Groups[1];
+        var opened = await site.Client.GetStringAsync("/what-if?source=campaign.yaml");
+        var fingerprint = Regex.Match(opened, "data-fingerprint=\"(\\w+)").Groups[1];
         var link = $"{Link}&fingerprint={fingerprint}";
         Assert.Contains(Figure, await site.Client.GetStringAsync(link), StringComparison.Ordinal);
 
