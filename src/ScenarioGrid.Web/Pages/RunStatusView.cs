@@ -77,9 +77,8 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     /// <summary>The reason for which a campaign on a cluster was cancelled, or null.</summary>
     public string? Cancellation => run is { State: "cancelled", Owner.Length: > 0 } ? run.Verdict : null;
 
-    /// <summary>The page on which the user can accept what the run lacks, or null if no edit there settles it.
-    /// </summary>
-    public string? RemedyUrl => IsCompleted && run.Reason is StatusReason.Draft or StatusReason.LimitMissing
+    /// <summary>The page that offers the remedies of a run that fails or is open, or else null.</summary>
+    public string? RemedyUrl => IsCompleted && run.Status is RunStatus.Open or RunStatus.Fail
         ? PageUrls.ForWhatIf(WhatIfChoice.RunPrefix + run.Id)
         : null;
 

@@ -183,7 +183,7 @@ public sealed class WhatIfTextTests : IDisposable
 
         var accepted = await PostAsync(site, "live", ("source", "run/open"), ("limit", limit));
 
-        Assert.Contains("Settle what", await site.Client.GetStringAsync("/runs/open"), StringComparison.Ordinal);
+        Assert.Contains("towards a pass", await site.Client.GetStringAsync("/runs/open"), StringComparison.Ordinal);
         Assert.StartsWith("bridge.annualLoss < ", limit, StringComparison.Ordinal);
         Assert.Equal(limit, Bind(ReadText(accepted)).Limits[^1].Text);
         Assert.DoesNotContain("data-name=\"limit\"", accepted, StringComparison.Ordinal);
