@@ -218,7 +218,7 @@ public sealed class WhatIfInputs
                 Section = group == InputGroup.System ? instance.Name : cases,
                 IsMain = group switch
                 {
-                    InputGroup.System => !main.Any() || main.Contains(parameter.Name) || parameter.RiskTerm is not null,
+                    InputGroup.System => main is [] || main.Contains(parameter.Name) || parameter.RiskTerm is not null,
                     InputGroup.Stress => rank == 0,
                     InputGroup.Markets => rank == 0 && kind.Family == Family.Venues,
                     _ => parameter.RiskTerm is not null,

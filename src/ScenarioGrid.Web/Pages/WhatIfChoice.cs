@@ -105,10 +105,14 @@ public sealed partial record WhatIfChoice(string Source, string Lender, string S
         string Get(string name) => ReadAll(name).FirstOrDefault("");
         var protocols = Enum.GetValues<LendingProtocol>().Where(known => known != LendingProtocol.Unknown);
         var text = ((string?)fields.GetValueOrDefault("text"))?.ReplaceLineEndings("\n");
-        IEnumerable<WhatIfEdit> ReadEdits(EditKind kind) => fields.Keys
-            .Where(name => name.StartsWith(Prefixes[kind], StringComparison.Ordinal))
-            .SelectMany(ReadAll, (name, value) => new WhatIfEdit(kind, name[Prefixes[kind].Length..], value))
-            .Select(edit => edit.Name.Length > 0 ? edit with { Value = ToFileSyntax(edit.Value) } : edit);
+        IEnumerable<WhatIfEdit> ReadEdits(EditKind kind)
+        {
+            var names = fields.Keys.Where(name => name.StartsWith(Prefixes[kind], StringComparison.Ordinal));
+            return names
+                .SelectMany(ReadAll, (name, value) => new WhatIfEdit(kind, name[Prefixes[kind].Length..], value))
+                .Select(edit => edit.Name.Length > 0 ? edit with { Value = ToFileSyntax(edit.Value) } : edit);
+        }
+
         WhatIfEdit[] edits = [.. Prefixes.Keys.SelectMany(ReadEdits).Distinct()];
 
         // A link can give the value of the chosen term separately.
