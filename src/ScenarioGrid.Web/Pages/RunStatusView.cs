@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
@@ -69,6 +70,17 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { Owner.Length: > 0 } => Gap,
         _ => $"{Gap} {Resumption}",
     };
+
+    /// <summary>The question that precedes a cancellation.</summary>
+    public string CancelQuestion => run.Owner.Length > 0 ? $"Cancel {run.Id} of {run.Owner}?" : $"Cancel {run.Id}?";
+
+    /// <summary>The reason for which a campaign on a cluster was cancelled, or null.</summary>
+    public string? Cancellation => run is { State: "cancelled", Owner.Length: > 0 } ? run.Verdict : null;
+
+    /// <summary>The page that offers the remedies of a run that fails or is open, or else null.</summary>
+    public string? RemedyUrl => IsCompleted && run.Status is RunStatus.Open or RunStatus.Fail
+        ? PageUrls.ForWhatIf(WhatIfChoice.RunPrefix + run.Id)
+        : null;
 
     private string Resumption => $"Continue with: scenariogrid resume {run.Id}";
 
