@@ -105,7 +105,7 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     {
         DecisionEvidence Gather()
         {
-            var shared = UserCache.OpenSimulations();
+            var shared = sweep.Store;
             var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop))
             {
                 CountPathTicks = run.Work.Add,

@@ -1,10 +1,9 @@
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Runs;
 
-/// <summary>The runner of a local decision. It offers the paths of the run's sweep, and names its phases.</summary>
+/// <summary>The runner of a local decision, whose steps become the phases of the run.</summary>
 /// <param name="folder">The run.</param>
 /// <param name="inner">The executor of the cases.</param>
 public sealed class FolderCaseRunner(RunFolder folder, ICaseRunner inner) : ICaseRunner
@@ -14,10 +13,6 @@ public sealed class FolderCaseRunner(RunFolder folder, ICaseRunner inner) : ICas
 
     /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => inner.Run(requests);
-
-    /// <inheritdoc/>
-    public IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) =>
-        folder.IsInMemory ? [] : new PathTable(folder, earlier: folder).Read(cell);
 
     /// <inheritdoc/>
     public void BeginStep(string name)

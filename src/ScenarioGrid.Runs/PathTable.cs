@@ -1,5 +1,6 @@
 using System.Globalization;
 using Parquet.Schema;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Runs;
@@ -8,9 +9,8 @@ namespace ScenarioGrid.Runs;
 /// The per-path results of a run, with one file per cell. The <c>paths</c> table has every measure in the base case.
 /// The <c>stress_cases</c> table has the measures of the objectives and limits in the stress cases.
 /// </summary>
-/// <param name="folder">The run that is being computed.</param>
-/// <param name="earlier">A run of the same campaign with fewer paths, whose values can be reused, or null.</param>
-public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPathValueCache
+/// <param name="folder">The run.</param>
+public sealed class PathTable(RunFolder folder) : IPathSink
 {
     /// <summary>The name of the base case table and of its folder.</summary>
     public const string BaseCaseTable = "paths";
@@ -24,13 +24,14 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
     /// <summary>The largest sweep whose per-path results are stored, because each cell has its own files.</summary>
     private const int MaxCells = 1024;
 
-    /// <inheritdoc/>
-    public bool HasRoom { get; } = folder.Grid.Count <= MaxCells
-        && folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= MaxBytes;
-
-    /// <inheritdoc/>
-    public IReadOnlyList<StressCasePaths> Read(long cell) => earlier is null ? []
-        : [.. new[] { BaseCaseTable, StressCaseTable }.SelectMany(table => Read(GetPath(earlier, table, cell)))];
+    /// <summary>Returns the table of a run, or null if the run has too many values to store them.</summary>
+    public static PathTable? CreateIfSmall(RunFolder folder)
+    {
+        ArgumentNullException.ThrowIfNull(folder);
+        var fits = folder.Grid.Count <= MaxCells
+            && folder.Grid.Count * folder.Campaign.Paths * folder.Campaign.Measures.Count * sizeof(double) <= MaxBytes;
+        return fits ? new PathTable(folder) : null;
+    }
 
     /// <summary>
     /// Returns the values of each measure on every path of a cell's base case. Returns null if the run did not store
@@ -48,6 +49,24 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
         return cases is [var baseCase, ..] && !baseCase.Values.Contains(null)
             ? [.. baseCase.Values.OfType<double[]>()]
             : null;
+    }
+
+    /// <summary>Adds the intact values of the table to a store.</summary>
+    public void CopyTo(SimulationStore store, CancellationToken stop)
+    {
+        var plan = new ScenarioPlan(folder.Campaign);
+        for (var cell = 0L; cell < folder.Grid.Count; cell++)
+        {
+            stop.ThrowIfCancellationRequested();
+            var own = folder.Grid.Settings(cell);
+            var baseCase = Read(GetPath(folder, BaseCaseTable, cell)).Where(paths => paths.Settings.SequenceEqual(own));
+            var stressCases = Read(GetPath(folder, StressCaseTable, cell))
+                .Where(paths => paths.Settings.Length == plan.Axes.Count && paths.Settings.StartsWith(own));
+            foreach (var paths in baseCase.Concat(stressCases))
+            {
+                SweepReuse.Import(plan, paths, store);
+            }
+        }
     }
 
     /// <inheritdoc/>

@@ -4,6 +4,7 @@ using ScenarioGrid.Bench.Scaling;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
@@ -13,12 +14,8 @@ namespace ScenarioGrid.Bench.Commands;
 /// <summary>
 /// The <c>tail</c> command, which compares stratified and ordinary estimates of an expected shortfall over many seeds.
 /// </summary>
-public sealed class TailGain(Campaign campaign) : ICaseRunner, IPathValueCache
+public sealed class TailGain(Campaign campaign)
 {
-    private IReadOnlyList<StressCasePaths> _swept = [];
-
-    bool IPathValueCache.HasRoom => true;
-
     /// <summary>Measures the first objective that is an expected shortfall, in the base case of one cell.</summary>
     public static int Run(string file, int cell, int seeds)
     {
@@ -45,23 +42,17 @@ public sealed class TailGain(Campaign campaign) : ICaseRunner, IPathValueCache
         return 0;
     }
 
-    IReadOnlyList<CellResult> ICaseRunner.Run(IReadOnlyList<CaseRequest> requests) =>
-        [.. requests.Select(request => CaseSimulator.Run(campaign, request))];
-
-    IReadOnlyList<StressCasePaths> ICaseRunner.ReadSweptPaths(long cell) => _swept;
-
-    IReadOnlyList<StressCasePaths> IPathValueCache.Read(long cell) => [];
-
-    void IPathValueCache.Write(long cell, IReadOnlyList<StressCasePaths> cases) => _swept = cases;
-
     private Trial Measure(long cell, int objective)
     {
         var clock = new ThreadClock();
-        var results = CellRunner.Run(new ScenarioPlan(campaign), [cell], this);
+        var store = SimulationStore.CreateInMemory();
+        var plan = new ScenarioPlan(campaign);
+        var results = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [cell]) { Store = store }.RunToEnd();
         var plainSeconds = clock.Lap();
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        var evidence = new TailEstimateStep().Advance(swept, new AppendingRunner(campaign, this));
+        var runner = new LocalCaseRunner(campaign, new() { MaxDegreeOfParallelism = 1 }) { Store = store };
+        var evidence = new TailEstimateStep().Advance(swept, runner);
         var revised = swept.With(evidence ?? DecisionEvidence.None);
         return new Trial(
             swept.Frontier.Cells[0].Objectives[objective], revised.Frontier.Cells[0].Objectives[objective],

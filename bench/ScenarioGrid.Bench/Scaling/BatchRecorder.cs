@@ -1,16 +1,16 @@
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Coordination;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Bench.Scaling;
 
 /// <summary>A runner that divides work as a cluster does, and records its CPU time on the calling thread.</summary>
 /// <param name="campaign">The campaign.</param>
 /// <param name="workers">The workers of the cluster.</param>
-internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRunner(campaign), IPathValueCache
+internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRunner(campaign)
 {
     private const string CoordinatorStep = "between batches";
     private const string JoinStep = "joining ranges";
@@ -19,7 +19,7 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
     private const int CoordinatorCores = 4;
 
     private readonly ScenarioPlan _plan = new(campaign);
-    private readonly Dictionary<long, IReadOnlyList<StressCasePaths>> _sweptPaths = [];
+    private readonly SimulationStore _store = SimulationStore.CreateInMemory();
     private readonly ThreadClock _clock = new();
     private readonly List<RecordedBatch> _batches = [];
     private string _step = WorkMeter.Sweep;
@@ -29,15 +29,7 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
 
     public override int Workers => (int)Math.Ceiling(_share * workers);
 
-    bool IPathValueCache.HasRoom { get; } = CellSize.From(new ScenarioPlan(campaign)).KeepsPaths;
-
     public override void BeginStep(string name) => _step = name;
-
-    public override IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => _sweptPaths.GetValueOrDefault(cell, []);
-
-    IReadOnlyList<StressCasePaths> IPathValueCache.Read(long cell) => [];
-
-    void IPathValueCache.Write(long cell, IReadOnlyList<StressCasePaths> cases) => _sweptPaths[cell] = cases;
 
     /// <summary>Records the sweep as one batch, in which each cell is a sequence of batches of its own.</summary>
     public IReadOnlyList<CellResult> RunSweep()
@@ -81,7 +73,7 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
         var joins = new List<double>();
         foreach (var (index, request) in tasks.Index())
         {
-            var runner = CreateRunner(CaseSimulator.CreatePlan(Campaign, request), cell: 0, paths: null);
+            var runner = CreateRunner(CaseSimulator.CreatePlan(Campaign, request, store: _store), cell: 0);
             var result = runner.RunToEnd()[0];
             durations.Add(_clock.Lap());
             Rate.Add(durations[^1], runner.PathTicks);
@@ -96,7 +88,7 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
     private CellResult RunCell(long cell)
     {
         _clock.Lap();
-        var runner = CreateRunner(_plan, cell, this);
+        var runner = CreateRunner(_plan, cell);
         runner.RunTimeSlice(TimeProvider.System);
         var seconds = _clock.Lap();
         var isDivided = DividedCells.AreAllowed(_plan.Cells.Count, workers) && !runner.IsDone
@@ -107,13 +99,13 @@ internal sealed class BatchRecorder(Campaign campaign, int workers) : DividingRu
         _batches.Add(RecordedBatch.Create(_step, [seconds], workers));
 
         _share = DividedCells.GetShare(_plan.Cells.Count);
-        var result = whole ?? DividedCell.Run(_plan, cell, this, this);
+        var result = whole ?? DividedCell.Run(_plan, cell, this);
         RecordCoordinator();
         return result;
     }
 
-    private static CellRunner CreateRunner(ScenarioPlan plan, long cell, IPathValueCache? paths) =>
-        new(plan, ScenarioFactory.CreateInstances(plan), [cell], paths);
+    private CellRunner CreateRunner(ScenarioPlan plan, long cell) =>
+        new(plan, ScenarioFactory.CreateInstances(plan), [cell]) { Store = _store };
 
     private void RecordCoordinator() =>
         _batches.Add(RecordedBatch.Create(CoordinatorStep, [_clock.Lap()], workers: 1) with { Tasks = 0 });

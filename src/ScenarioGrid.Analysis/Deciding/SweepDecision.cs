@@ -139,13 +139,12 @@ public sealed class SweepDecision
     public DecisionEvidence GatherEvidence(
         ICaseRunner runner, Func<long, CellResult> readSwept, bool forReport, CancellationToken stop)
     {
-        var appending = new AppendingRunner(_campaign, runner);
         if (SearchWork is not null)
         {
-            return SearchWork(Results, appending, stop);
+            return SearchWork(Results, runner, stop);
         }
 
-        var evidence = DecisionProcess.Run(_campaign, Results, KeepsAllCells ? null : readSwept, appending, stop);
+        var evidence = DecisionProcess.Run(_campaign, Results, KeepsAllCells ? null : readSwept, runner, stop);
         if (!forReport)
         {
             return evidence;

@@ -55,14 +55,9 @@ internal sealed class CellInspector(DecisionState state, EvaluatedCell cell, ICa
         KeepsPathValues = true,
     };
 
-    /// <summary>Returns that request with a continuation. Beyond a screening, no path is continued twice.</summary>
-    /// <remarks>Screenings are numerous and short, so joining their values would cost more than it saves.</remarks>
+    /// <summary>Returns that request with a continuation.</summary>
     public CaseRequest CreateRequest(RequiredCase required, int paths, Continuation continuation) =>
-        CreateRequest(required, paths) with
-        {
-            Continuation = continuation,
-            ContinuedCell = Math.Min(paths, required.Request.Paths) > ScreeningPaths ? cell.Index : null,
-        };
+        CreateRequest(required, paths) with { Continuation = continuation };
 
     /// <summary>Returns the paths of a first look for a loss that may occur only in the tail.</summary>
     /// <remarks>Tactics that were carried over from other searches are numerous, so they are only screened.</remarks>

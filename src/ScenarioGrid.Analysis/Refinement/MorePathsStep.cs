@@ -207,7 +207,7 @@ internal sealed class MorePathsStep(Func<DecisionState, IEnumerable<EvaluatedCel
         test.Address.CreateMinimalRequest(state.Campaign, state.Grid, result, test.Paths) with
         {
             Retest = test.Test,
-            ContinuedCell = test.Address.Cell,
+            KnownPaths = test.Address.CountPaths(state.Campaign, result),
             KeepsPathValues = true,
         };
 

@@ -123,7 +123,6 @@ internal sealed class TailEstimateStep : IDecisionStep
     {
         var requests = results.ConvertAll(result => new CaseRequest(state.Grid.Settings(result.Cell), result.Paths)
         {
-            ContinuedCell = result.Cell,
             ValuesFrom = 0,
             MeasuresOnlyCriteria = true,
         });

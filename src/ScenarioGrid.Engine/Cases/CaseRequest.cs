@@ -96,10 +96,10 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     public SequentialTest? Retest { get; init; }
 
     /// <summary>
-    /// The cell of the sweep whose case this request continues, or null. An <see cref="AppendingRunner"/> then
-    /// simulates only the paths that it does not have yet.
+    /// The number of first paths that have been simulated before, and that a store therefore probably has. It affects
+    /// only the division of the case among workers.
     /// </summary>
-    public long? ContinuedCell { get; init; }
+    public int KnownPaths { get; init; }
 
     /// <summary>
     /// The number of the first path to simulate, or null for statistics. The result has only
@@ -120,7 +120,7 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <param name="first">The number of the first path.</param>
     /// <param name="end">The number after the last path.</param>
     internal CaseRequest ForValues(int first, int end) =>
-        this with { ValuesFrom = first, Paths = end, Retest = null, ContinuedCell = null, KeepsPathValues = false };
+        this with { ValuesFrom = first, Paths = end, Retest = null, KnownPaths = 0, KeepsPathValues = false };
 
     /// <summary>Reads the output of <see cref="ToJson"/>.</summary>
     public static CaseRequest FromJson(string json) => JsonSerializer.Deserialize<CaseRequest>(json, Format)!;

@@ -20,10 +20,15 @@ internal sealed class DividedCase
         _paths = new PathRange(request.ValuesFrom ?? 0, request.Paths);
         _missingPaths = _paths.Count;
         Request = request;
+        var known = Math.Min(request.KnownPaths, request.Paths - 1);
+        KnownPaths = _paths with { End = Math.Max(_paths.First, known - known % ScenarioPlan.DefaultBlockPaths) };
     }
 
     /// <summary>The request of the whole case.</summary>
     public CaseRequest Request { get; }
+
+    /// <summary>The first whole blocks, which a store probably has. They do not count as work.</summary>
+    public PathRange KnownPaths { get; }
 
     /// <summary>True if a range has ended with an error. The case then has no joined result.</summary>
     public bool HasFailed { get; private set; }
@@ -38,7 +43,8 @@ internal sealed class DividedCase
         var columns = Request.GetValueColumns(measured).Length;
         var blockBytes = BlockPaths * sizeof(double) * Math.Max(1, columns);
         var maxPaths = BlockPaths * Math.Max(1, WorkerMemory.MaxRangeBytes / blockBytes);
-        return new CaseSize(_paths, Request.Continuation?.EstimateTicks(grid) ?? grid.Count)
+        var unknown = _paths with { First = KnownPaths.End };
+        return new CaseSize(unknown, Request.Continuation?.EstimateTicks(grid) ?? grid.Count)
         {
             IsDivisible = Request is { OmitsEstimates: false, Block: not { ScreensMarkets: true } } && columns > 0,
             MaxRangePaths = maxPaths,

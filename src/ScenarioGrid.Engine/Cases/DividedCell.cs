@@ -21,14 +21,14 @@ public sealed class DividedCell
     private readonly StressCaseSequence _sequence;
     private bool _looksAhead;
 
-    private DividedCell(ScenarioPlan plan, long cell, ICaseRunner runner, IPathValueCache? pathCache)
+    private DividedCell(ScenarioPlan plan, long cell, ICaseRunner runner, IPathSink? sink)
     {
         var campaign = plan.Campaign;
         _plan = plan;
         _cell = cell;
         _runner = runner;
         _values = [.. campaign.Measures.Select(_ => new double[campaign.Paths])];
-        _sequence = new StressCaseSequence(plan, cell, _values, pathCache);
+        _sequence = new StressCaseSequence(plan, cell, _values, sink);
         var stressColumns = (long)campaign.StressCases.All.Count * plan.IsUsedByCriteria.Count(isUsed => isUsed);
         _looksAhead = stressColumns * campaign.Paths <= MaxValues;
     }
@@ -37,9 +37,9 @@ public sealed class DividedCell
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="cell">The cell number.</param>
     /// <param name="runner">The executor of the campaign's cases.</param>
-    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
-    public static CellResult Run(ScenarioPlan plan, long cell, ICaseRunner runner, IPathValueCache? pathCache = null) =>
-        new DividedCell(plan, cell, runner, pathCache).Run();
+    /// <param name="sink">Receives the values of the paths. May be null.</param>
+    public static CellResult Run(ScenarioPlan plan, long cell, ICaseRunner runner, IPathSink? sink = null) =>
+        new DividedCell(plan, cell, runner, sink).Run();
 
     private CellResult Run()
     {

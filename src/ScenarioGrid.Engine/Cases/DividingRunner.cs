@@ -1,5 +1,4 @@
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -43,9 +42,6 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
     }
 
     /// <inheritdoc/>
-    public virtual IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => [];
-
-    /// <inheritdoc/>
     public virtual void BeginStep(string name)
     {
     }
@@ -68,8 +64,9 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
         foreach (var (position, divided) in cases.Index())
         {
             PathRange[] ranges = [.. sizes[position].Divide(KeepDivision(divided.Request, chosen[position]))];
+            var known = (sizes[position] with { Paths = divided.KnownPaths }).Divide(sizes[position].MaxRangePaths);
             tasks.AddRange(ranges.Length > 1
-                ? ranges.Select(range => new CaseTask(position, range, divided.CreateRequest(range)))
+                ? ranges.Concat(known).Select(range => new CaseTask(position, range, divided.CreateRequest(range)))
                 : [new CaseTask(position, Range: null, divided.Request)]);
         }
 

@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -14,9 +13,6 @@ public interface ICaseRunner
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     /// <exception cref="QuarantinedCaseException">A case has crashed or stalled the workers of a cluster.</exception>
     IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests);
-
-    /// <summary>Returns the values that the sweep has kept of the cases of a cell. They only save time.</summary>
-    IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) => [];
 
     /// <summary>Receives the name of the step to which the following batches belong, such as "time step".</summary>
     void BeginStep(string name)

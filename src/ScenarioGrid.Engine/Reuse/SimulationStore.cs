@@ -13,7 +13,14 @@ public sealed class SimulationStore
     /// <summary>The size of the values that a run keeps in its own folder.</summary>
     private const long RunBytes = 256L << 20;
 
-    private readonly IRecordStore[] _folders;
+    /// <summary>The size of a store in memory.</summary>
+    private const long MemoryBytes = 64L << 20;
+
+    /// <summary>The places that are searched.</summary>
+    private readonly IRecordStore[] _sources;
+
+    /// <summary>Those of them that receive new records.</summary>
+    private readonly IRecordStore[] _targets;
 
     /// <summary>Creates a store in a folder that exists, and that only the present user can read and write.</summary>
     /// <param name="folder">The folder.</param>
@@ -25,23 +32,28 @@ public sealed class SimulationStore
 
     /// <summary>Creates a store whose records are kept elsewhere.</summary>
     public SimulationStore(IRecordStore records)
-        : this([records], shared: null)
+        : this([records], [records], shared: null)
     {
     }
 
-    private SimulationStore(IRecordStore[] folders, SimulationStore? shared)
+    private SimulationStore(IRecordStore[] sources, IRecordStore[] targets, SimulationStore? shared)
     {
-        _folders = folders;
+        _sources = sources;
+        _targets = targets;
         Shared = shared ?? this;
     }
 
     /// <summary>The store that keeps nothing.</summary>
-    public static SimulationStore None { get; } = new([], shared: null);
+    public static SimulationStore None { get; } = new([], [], shared: null);
 
-    /// <summary>The store without the folder of a run. A sweep uses it, because a run keeps its results.</summary>
+    /// <summary>The store that adds nothing to the folder of a run. A sweep uses it, because a run keeps its results.
+    /// </summary>
     public SimulationStore Shared { get; }
 
-    internal bool IsEmpty => _folders.Length == 0;
+    internal bool IsEmpty => _sources.Length == 0;
+
+    /// <summary>Creates an empty store in memory, for the repeats within one run.</summary>
+    public static SimulationStore CreateInMemory() => new(new ValueMemory(MemoryBytes));
 
     /// <summary>Deletes the values in the folder of a run.</summary>
     public static void ClearRun(string folder) => ValueFolder.Clear(folder);
@@ -49,11 +61,19 @@ public sealed class SimulationStore
     /// <summary>Returns the store that also keeps values in the folder of a run, so that it can be resumed anywhere.
     /// </summary>
     /// <remarks>A run may come from anyone, so what is read from its folder never enters the shared one.</remarks>
-    public SimulationStore WithRun(string folder) => new([.. _folders, new ValueFolder(folder, RunBytes)], Shared);
+    public SimulationStore WithRun(string folder)
+    {
+        var run = new ValueFolder(folder, RunBytes);
+        IRecordStore[] sources = [.. _sources, run];
+        return new SimulationStore(sources, [.. _targets, run], new SimulationStore(sources, _targets, shared: null));
+    }
+
+    /// <summary>Returns this store, or a new one in memory if this one keeps nothing.</summary>
+    public SimulationStore OrMemory() => IsEmpty ? CreateInMemory() : this;
 
     /// <summary>Returns true if there seem to be values of the first path of a simulation.</summary>
     internal bool Contains(SimulationKey key) =>
-        _folders.SelectMany(folder => folder.List(key)).Any(record => record.Header.FirstPath == 0);
+        _sources.SelectMany(source => source.List(key)).Any(record => record.Header.FirstPath == 0);
 
     /// <summary>Returns the number of columns of a simulation whose columns never vary, or 0 if it is unknown.
     /// </summary>
@@ -82,31 +102,29 @@ public sealed class SimulationStore
         }
     }
 
-    /// <summary>Fills in the values of as many consecutive paths as possible, and returns their number.</summary>
+    /// <summary>Fills in as many consecutive paths of each column as possible, and returns their numbers.</summary>
     /// <param name="key">The simulation.</param>
     /// <param name="firstPath">The number of the first path.</param>
     /// <param name="ids">The id of each column.</param>
-    /// <param name="columns">Receives the values of each column. There is at least one.</param>
-    internal int Read(SimulationKey key, int firstPath, ulong[] ids, Memory<double>[] columns)
+    /// <param name="columns">Receives the values of each column. All have the same length.</param>
+    internal int[] Read(SimulationKey key, int firstPath, ulong[] ids, Memory<double>[] columns)
     {
-        var done = 0;
-        while (done < columns[0].Length)
+        var done = new int[ids.Length];
+        bool Continues(RecordHeader header, int count) =>
+            count < columns[0].Length && header.FirstPath <= firstPath + count && firstPath + count < header.EndPath;
+
+        foreach (var record in ReadIntact(key, header => Array.Exists(done, count => Continues(header, count))))
         {
-            var path = firstPath + done;
-            var records = ReadIntact(key, header => header.FirstPath <= path && path < header.EndPath);
-            if (records.FirstOrDefault(record => Array.TrueForAll(ids, record.Columns.ContainsKey)) is not { } found)
+            for (var column = 0; column < ids.Length; column++)
             {
-                break;
+                if (Continues(record.Header, done[column]) && record.Columns.TryGetValue(ids[column], out var place))
+                {
+                    var end = Math.Min(record.Header.EndPath - firstPath, columns[column].Length);
+                    var skipped = firstPath + done[column] - record.Header.FirstPath;
+                    ValueRecord.Copy(record.Words.AsSpan(place), skipped, columns[column].Span[done[column]..end]);
+                    done[column] = end;
+                }
             }
-
-            var count = Math.Min(found.Header.EndPath - path, columns[0].Length - done);
-            foreach (var (id, column) in ids.Zip(columns))
-            {
-                var stored = found.Words.AsSpan(found.Columns[id]);
-                ValueRecord.Copy(stored, path - found.Header.FirstPath, column.Span.Slice(done, count));
-            }
-
-            done += count;
         }
 
         return done;
@@ -122,19 +140,19 @@ public sealed class SimulationStore
             var paths = done..Math.Min(done + maxPaths, columns[0].Length);
             var part = Array.ConvertAll(columns, ReadOnlyMemory<double> (column) => column[paths]);
             var words = ValueRecord.Write(key.Case, firstPath + done, ids, part);
-            Array.ForEach(_folders, folder => folder.Add(key, words));
+            Array.ForEach(_targets, target => target.Add(key, words));
         }
     }
 
     private int GetMaxPaths(int columns) =>
-        IsEmpty ? 0 : ValueRecord.GetMaxPaths(columns, _folders.Min(folder => folder.MaxRecordBytes));
+        _targets.Length == 0 ? 0 : ValueRecord.GetMaxPaths(columns, _targets.Min(target => target.MaxRecordBytes));
 
-    /// <summary>Reads the selected records of a simulation one by one, those with the most paths first.</summary>
+    /// <summary>Reads the records of a simulation in the order of their paths, and selects each in its turn.</summary>
     private IEnumerable<IntactRecord> ReadIntact(SimulationKey key, Func<RecordHeader, bool> isSelected)
     {
-        var records = _folders.SelectMany(folder => folder.List(key))
-            .Where(record => isSelected(record.Header)).OrderByDescending(record => record.Header.EndPath);
-        foreach (var record in records)
+        var records = _sources.SelectMany(source => source.List(key))
+            .OrderBy(record => record.Header.FirstPath).ThenByDescending(record => record.Header.Paths);
+        foreach (var record in records.Where(record => isSelected(record.Header)))
         {
             if (record.Read() is { } words && ValueRecord.FindColumns(words, record.Header) is { } columns)
             {

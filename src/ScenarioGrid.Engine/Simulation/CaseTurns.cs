@@ -22,21 +22,21 @@ internal sealed class CaseTurns
     /// <param name="sequence">The cell, which is at the case to simulate.</param>
     /// <param name="instances">The instances to bind.</param>
     /// <param name="blockIndex">The index of the block.</param>
-    /// <param name="values">The simulated plan, and the buffers that receive its measures.</param>
+    /// <param name="values">What to simulate, and the buffers that receive its measures.</param>
     public CaseTurns(
         ScenarioPlan plan, StressCaseSequence sequence, Instance[] instances, int blockIndex, CaseValues values)
     {
-        _plan = values.Plan;
+        _plan = values.Simulated.Plan;
         _firstBuffered = plan.FirstSimulatedPath;
-        _settings = sequence.Settings;
+        _settings = values.Simulated.Settings;
         _values = values.Columns;
         _casePaths = sequence.Paths;
         Paths = plan.GetPaddedPathCount(blockIndex, _casePaths);
-        _blocks = new ScenarioBlock[_plan.Campaign.NamedCases.Count];
+        _blocks = new ScenarioBlock[values.NamedCases.Length];
         var isShared = !Array.Exists(instances, instance => instance.Kind.IsAttack);
         for (var index = 0; index < _blocks.Length; index++)
         {
-            var own = _plan.InCase(index);
+            var own = _plan.InCase(values.NamedCases[index]);
             _blocks[index] = index switch
             {
                 0 => Wire(own, instances),

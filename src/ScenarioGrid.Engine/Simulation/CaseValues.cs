@@ -29,13 +29,17 @@ internal sealed class CaseValues
         _store = store;
         _columns = plan.GetColumns(sequence.Settings);
         _firstLacking = sequence.PathsDone;
-        _key = store.IsEmpty || _columns.Needed.Length == 0 ? null : _columns.GetKey(sequence.Settings);
-        _facts = new StoredFacts(sequence.Settings, store, _key, () => _columns.Plan);
+        Simulated = _columns.GetCase(sequence.Settings);
+        _key = store.IsEmpty || _columns.Needed.Length == 0 ? null : Simulated.ComputeKey();
+        _facts = new StoredFacts(plan, sequence.Settings, store, _key);
         sequence.Exposure.Facts = _facts;
         Columns = [.. _columns.Needed.Select(measure => values[measure])];
+        NamedCases = [.. Enumerable.Range(0, plan.Campaign.NamedCases.Count)];
         if (_key is { } key && _firstLacking < sequence.Paths)
         {
-            sequence.PathsDone += store.Read(key, _firstLacking, _columns.Ids[..Columns.Length], Slice(_firstLacking));
+            var stored = _columns.Read(store, key, _firstLacking, Slice(_firstLacking));
+            NamedCases = Array.FindAll(NamedCases, index => _firstLacking + stored[index] < sequence.Paths);
+            sequence.PathsDone += stored.Min();
         }
 
         _firstSimulated = sequence.FirstBlock * plan.BlockPaths;
@@ -46,10 +50,13 @@ internal sealed class CaseValues
         }
     }
 
-    /// <summary>The plan that simulates the other paths.</summary>
-    public ScenarioPlan Plan => _columns.Plan;
+    /// <summary>The simulation of the other paths.</summary>
+    public SimulatedCase Simulated { get; }
 
-    /// <summary>The buffer for each measure of that plan.</summary>
+    /// <summary>The indices of the named cases that lack some paths.</summary>
+    public int[] NamedCases { get; }
+
+    /// <summary>The buffer for each measure of the simulation.</summary>
     public double[][] Columns { get; }
 
     /// <summary>Stores the simulated paths, and completes the sequence's buffer after the last block.</summary>
@@ -57,7 +64,7 @@ internal sealed class CaseValues
     {
         if (_key is { } key && _firstSimulated < _sequence.Paths)
         {
-            _store.Add(key, _firstSimulated, _columns.Ids, Slice(_firstSimulated));
+            _columns.Add(_store, key, _firstSimulated, Slice(_firstSimulated), NamedCases);
         }
 
         var first = Math.Min(_firstLacking, _firstSimulated);

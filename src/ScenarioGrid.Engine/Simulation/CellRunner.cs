@@ -32,7 +32,7 @@ public sealed class CellRunner
     private static readonly TimeSpan MaxTimeSliceDuration = TimeSpan.FromSeconds(0.5);
 
     private readonly ScenarioPlan _plan;
-    private readonly IPathValueCache? _pathCache;
+    private readonly IPathSink? _sink;
     private readonly Instance[] _instances;
     private readonly Queue<long> _cells;
     private readonly double[][] _values;
@@ -47,12 +47,11 @@ public sealed class CellRunner
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="instances">The instances of the campaign, in tick order.</param>
     /// <param name="cells">The numbers of the cells to run.</param>
-    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
-    public CellRunner(
-        ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValueCache? pathCache = null)
+    /// <param name="sink">Receives the values of the paths. May be null.</param>
+    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathSink? sink = null)
     {
         _plan = plan;
-        _pathCache = pathCache;
+        _sink = sink;
         _instances = instances;
         _cells = new Queue<long>(cells);
         var columns = plan.Block is null ? plan.Campaign.Measures.Count : 0;
@@ -66,6 +65,9 @@ public sealed class CellRunner
         get;
         init => field = SweepReuse.IsWorthStoring(_plan) ? value : SimulationStore.None;
     } = SimulationStore.None;
+
+    /// <summary>True to leave out every cell that needs a path which is not stored. It then has no result.</summary>
+    internal bool SkipsUnstored { get; init; }
 
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
@@ -90,14 +92,14 @@ public sealed class CellRunner
     /// <summary>Runs cells on the calling thread and returns their results in the same order.</summary>
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="cells">The numbers of the cells to run, or null for all cells.</param>
-    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
+    /// <param name="sink">Receives the values of the paths. May be null.</param>
     /// <param name="cancellationToken">Cancels the run between time slices.</param>
     public static IReadOnlyList<CellResult> Run(
-        ScenarioPlan plan, IEnumerable<long>? cells = null, IPathValueCache? pathCache = null,
+        ScenarioPlan plan, IEnumerable<long>? cells = null, IPathSink? sink = null,
         CancellationToken cancellationToken = default)
     {
         cells ??= Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells, pathCache);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells, sink);
         return runner.RunToEnd(cancellationToken);
     }
 
@@ -177,12 +179,18 @@ public sealed class CellRunner
         if (Cell < 0)
         {
             Cell = _cells.Dequeue();
-            _stressCases = new StressCaseSequence(_plan, Cell, _values, _pathCache);
+            _stressCases = new StressCaseSequence(_plan, Cell, _values, _sink);
         }
 
         if (_block is null)
         {
             _case = new CaseValues(_plan, _stressCases!, _values, Store);
+            if (SkipsUnstored && _stressCases!.PathsDone < _stressCases.Paths)
+            {
+                LeaveCell();
+                return 1;
+            }
+
             _blockIndex = _stressCases!.FirstBlock - 1;
             NextBlock();
             if (_block is null)
@@ -263,6 +271,11 @@ public sealed class CellRunner
     {
         _results.Add(result);
         FinishedPathTicks = PathTicks;
+        LeaveCell();
+    }
+
+    private void LeaveCell()
+    {
         Cell = -1;
         _block = null;
         _case = null;

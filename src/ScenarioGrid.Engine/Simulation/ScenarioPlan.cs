@@ -166,6 +166,8 @@ public sealed class ScenarioPlan
 
     internal MeasureFacts Facts => _facts.Value;
 
+    internal DeclaredLevels DeclaredLevels => field ??= new DeclaredLevels(this);
+
     /// <summary>The indices of the measures that are read from ports in the named case, in ascending order.</summary>
     internal IEnumerable<int> PortMeasures => _measuresByCase.Value[NamedCase ?? 0];
 
@@ -181,8 +183,9 @@ public sealed class ScenarioPlan
     /// <summary>Returns what a case simulates. Only the scopes of free credit depend on its values.</summary>
     internal SimulatedColumns GetColumns(double[] settings)
     {
-        ref var known = ref _columns[settings.Length > Cells.Axes.Count ? 1 : 0];
-        var columns = known ?? new SimulatedColumns(this, settings);
+        var isStressCase = settings.Length > Cells.Axes.Count;
+        ref var known = ref _columns[isStressCase ? 1 : 0];
+        var columns = known ?? new SimulatedColumns(this, isStressCase);
         known ??= CountsFreeCredit ? null : columns;
         return columns;
     }

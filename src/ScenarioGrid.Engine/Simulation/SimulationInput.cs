@@ -21,11 +21,15 @@ internal sealed record SimulationInput(
     public BlockRequest? Block { get; init; }
 
     /// <summary>Returns what a case of a plan simulates.</summary>
-    public static SimulationInput Create(ScenarioPlan plan, double[] settings)
+    /// <param name="plan">The plan.</param>
+    /// <param name="settings">The settings of the case.</param>
+    /// <param name="omittedAxes">The result of <see cref="DeclaredLevels.Find"/>.</param>
+    public static SimulationInput Create(ScenarioPlan plan, double[] settings, ulong omittedAxes)
     {
+        var axes = DeclaredLevels.Omit(plan.Axes.Take(settings.Length), omittedAxes);
         var campaign = RemoveQuestion(plan.Campaign) with
         {
-            Sweep = Sweep.None with { Axes = [.. plan.Axes.Take(settings.Length).Select(RemoveLevels)] },
+            Sweep = Sweep.None with { Axes = Array.ConvertAll(axes, RemoveLevels) },
             StressCases = StressCaseSet.None,
         };
         return new SimulationInput(campaign, plan.LaterMoves, plan.OmitsFeedback, plan.GetCreditScopes(settings));

@@ -8,7 +8,7 @@ namespace ScenarioGrid.Engine.Simulation;
 /// <summary>A source of results that runs cells on one thread, for campaigns too small to be worth a silo.</summary>
 /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
 /// <param name="work">Counts the path-ticks. May be null.</param>
-public sealed class SingleThreadCellSource(IPathValueCache? pathValues = null, WorkMeter? work = null) : ICellSource
+public sealed class SingleThreadCellSource(IPathSink? pathValues = null, WorkMeter? work = null) : ICellSource
 {
     /// <summary>
     /// Most steps of one instance on one path. At the usual 100 to 500 ns per step, they take less than the two

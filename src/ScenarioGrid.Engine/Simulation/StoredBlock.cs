@@ -35,11 +35,10 @@ internal sealed class StoredBlock : IBlockSimulation
         var input = CreateInput(cases);
         _key = store.IsEmpty ? null : input.ComputeKey();
         _stored = _key is { } key ? Read(key) : null;
-        ScenarioPlan CreatePlan() => input.CreatePlan(plan, input.Campaign.Measures);
-        _facts = new StoredFacts(_settings, store, _key, CreatePlan);
+        _facts = new StoredFacts(plan, _settings, store, _key);
         if (_stored is null)
         {
-            var simulated = CreatePlan();
+            var simulated = input.CreatePlan(plan, input.Campaign.Measures);
             _simulation = request.ScreensMarkets
                 ? new MarketScreening(simulated, instances)
                 : new RequestedBlock(simulated, input.Block! with { FirstPath = request.FirstPath }, instances);
@@ -90,10 +89,12 @@ internal sealed class StoredBlock : IBlockSimulation
             Figure = null,
         };
 
-        var input = SimulationInput.Create(_plan, _settings);
+        var omittedAxes = _plan.DeclaredLevels.Find(_settings);
+        var input = SimulationInput.Create(_plan, _settings, omittedAxes);
+        var settings = DeclaredLevels.Omit(_settings, omittedAxes);
         var simulated = input.Campaign with
         {
-            Sweep = input.Campaign.Sweep with { ExtraCells = [_settings], Only = [1] },
+            Sweep = input.Campaign.Sweep with { ExtraCells = [settings], Only = [1] },
             NamedCases = [.. campaign.NamedCases.Take(namedCases)],
             Measures = [.. kept.Select(measure => Keep(campaign.Measures[measure]))],
         };
@@ -114,7 +115,8 @@ internal sealed class StoredBlock : IBlockSimulation
         var paths = _plan.Campaign.Paths;
         double[][] columns = [.. Enumerable.Range(0, _store.CountColumns(key)).Select(_ => new double[paths])];
         var buffers = Array.ConvertAll(columns, column => column.AsMemory());
-        return columns.Length > 0 && _store.Read(key, FirstPath, Number(columns), buffers) == paths ? columns : null;
+        var isStored = columns.Length > 0 && _store.Read(key, FirstPath, Number(columns), buffers).Min() == paths;
+        return isStored ? columns : null;
     }
 
     private double[][] SelectRequested(double[][] columns)

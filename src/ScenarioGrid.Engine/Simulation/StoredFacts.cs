@@ -4,19 +4,24 @@ using ScenarioGrid.Engine.Reuse;
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The numbers that the started instances of a case give. They are stored, because a start is slow.</summary>
+/// <param name="plan">The campaign's plan.</param>
 /// <param name="settings">The settings of the case.</param>
 /// <param name="store">The store.</param>
 /// <param name="key">The key of the case, or null to store nothing.</param>
-/// <param name="getPlan">Returns the plan of the case's <see cref="SimulationInput"/>.</param>
-internal sealed class StoredFacts(
-    double[] settings, SimulationStore store, SimulationKey? key, Func<ScenarioPlan> getPlan)
+internal sealed class StoredFacts(ScenarioPlan plan, double[] settings, SimulationStore store, SimulationKey? key)
 {
-    private CaseFigures Figures => field ??= new CaseFigures(getPlan(), settings);
+    /// <summary>The plan of the case's <see cref="SimulationInput"/>, with all its axes.</summary>
+    private ScenarioPlan Plan => field ??= plan.GetColumns(settings).GetCase(settings, omittedAxes: 0).Plan;
+
+    private CaseFigures Figures => field ??= new CaseFigures(Plan, settings);
 
     /// <inheritdoc cref="CaseFigures.GetValue"/>
     public double? GetFigure(FigureTerm term)
     {
-        var value = GetOrAdd(term, () => Figures.GetValue(term) ?? double.NaN);
+        // An axis makes a default count as stated, even if the key leaves it out.
+        var members = Axis.Assign(plan.Axes, key is null ? [] : settings);
+        string[] varied = [.. members.Select(member => member.Axis.Name)];
+        var value = GetOrAdd((term, varied), () => Figures.GetValue(term) ?? double.NaN);
         return double.IsNaN(value) ? null : value;
     }
 
@@ -41,5 +46,5 @@ internal sealed class StoredFacts(
     }
 
     /// <summary>Returns instances of the case that have been started in all named cases together.</summary>
-    public Instance[] Start() => CaseExposure.Start(getPlan().Campaign, settings);
+    public Instance[] Start() => CaseExposure.Start(Plan.Campaign, settings);
 }

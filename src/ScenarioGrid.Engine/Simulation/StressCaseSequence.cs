@@ -24,9 +24,9 @@ public sealed class StressCaseSequence
     private readonly double[] _cellSettings;
     private readonly List<Estimate[]> _stressResults = [];
     private readonly double[][] _values;
-    private readonly IPathValueCache? _pathCache;
-    private readonly List<StressCasePaths> _cachedCases;
-    private readonly List<StressCasePaths> _pathsToCache = [];
+    private readonly IPathSink? _sink;
+    private readonly List<StressCasePaths> _cachedCases = [];
+    private readonly List<StressCasePaths> _recordedPaths = [];
     private readonly List<(double[] Settings, CaseExposure Exposure)> _exposures = [];
     private readonly bool _isRaced;
     private CaseEstimator _estimator;
@@ -43,17 +43,14 @@ public sealed class StressCaseSequence
     /// The buffer that the caller fills when it runs a case. It has one array per measure, with room for the campaign's
     /// paths.
     /// </param>
-    /// <param name="pathCache">
-    /// The cache that supplies per-path values from an earlier run and receives the new ones.
-    /// </param>
-    public StressCaseSequence(ScenarioPlan plan, long cell, double[][] values, IPathValueCache? pathCache = null)
+    /// <param name="sink">Receives the values of the paths with the result. May be null.</param>
+    public StressCaseSequence(ScenarioPlan plan, long cell, double[][] values, IPathSink? sink = null)
     {
         _plan = plan;
         _cell = cell;
         _cellSettings = plan.Cells.Settings(cell);
         _values = values;
-        _pathCache = pathCache;
-        _cachedCases = [.. pathCache?.Read(cell) ?? []];
+        _sink = sink;
         _criteria = plan.Facts.Criteria;
         _isRaced = Racing.AppliesTo(plan, cell);
         BeginCase(_cellSettings);
@@ -160,9 +157,9 @@ public sealed class StressCaseSequence
     /// <summary>Returns the cell's result. Call this after the last case.</summary>
     public CellResult Complete()
     {
-        if (_pathsToCache.Count > 0 && _pathCache is { HasRoom: true })
+        if (_recordedPaths.Count > 0)
         {
-            _pathCache.Write(_cell, _pathsToCache);
+            _sink?.Write(_cell, _recordedPaths);
         }
 
         return _baseResult! with
@@ -197,7 +194,7 @@ public sealed class StressCaseSequence
     /// <summary>Stores the result of the current case.</summary>
     private void Record(Estimate[] estimates, float[][] residuals)
     {
-        CachePaths();
+        RecordPaths();
         if (_baseResult is not null)
         {
             _stressResults.Add(estimates);
@@ -209,14 +206,14 @@ public sealed class StressCaseSequence
     }
 
     /// <summary>
-    /// Collects per-path values for the cache: all measures in the base case, and only the measures used by objectives
-    /// and limits in a stress case.
+    /// Collects the values of the paths: of all measures in the base case, and of those used by objectives and limits
+    /// in a stress case.
     /// </summary>
-    private void CachePaths()
+    private void RecordPaths()
     {
-        if (_isPilot || _pathCache is { HasRoom: true })
+        if (_isPilot || _sink is not null)
         {
-            _pathsToCache.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
+            _recordedPaths.Add(new StressCasePaths(Settings, [.. _values.Select((v, m) =>
                 _baseResult is null || _plan.IsUsedByCriteria[m] ? v[..Paths] : null)]));
         }
     }
@@ -284,8 +281,8 @@ public sealed class StressCaseSequence
     /// <summary>Starts again with the base case. The paths of the pilot run are reused.</summary>
     private void EndPilot()
     {
-        _cachedCases.AddRange(_pathsToCache);
-        _pathsToCache.Clear();
+        _cachedCases.AddRange(_recordedPaths);
+        _recordedPaths.Clear();
         _stressResults.Clear();
         _hasFailedCase = false;
         _baseResult = null;

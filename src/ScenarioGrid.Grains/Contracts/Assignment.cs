@@ -30,9 +30,4 @@ internal sealed record Assignment(
     /// </summary>
     [Id(7)]
     public bool MayBeDivided { get; init; }
-
-    /// <summary>True if the values of the paths should accompany each result, so that the decision can reuse them.
-    /// </summary>
-    [Id(8)]
-    public bool KeepsPaths { get; init; }
 }

@@ -38,8 +38,4 @@ internal sealed record TaskOutcome(
     /// </summary>
     [Id(9)]
     public bool IsHandedBack { get; init; }
-
-    /// <summary>The number of bytes at the end of <see cref="Result"/> that hold the values of its paths.</summary>
-    [Id(10)]
-    public int PathBytes { get; init; }
 }

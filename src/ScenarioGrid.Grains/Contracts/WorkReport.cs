@@ -22,8 +22,4 @@ internal sealed record WorkReport([property: Id(0)] byte[][] Results, [property:
     /// <summary>True if the grain has given up its cell, which should be divided.</summary>
     [Id(4)]
     public bool IsHandedBack { get; init; }
-
-    /// <summary>The paths of the finished cells in the <see cref="Runs.SweptPathFormat"/>, or null.</summary>
-    [Id(5)]
-    public IReadOnlyDictionary<long, byte[]>? SweptPaths { get; init; }
 }

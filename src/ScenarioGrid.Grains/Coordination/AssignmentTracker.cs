@@ -126,7 +126,6 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
                 IsTakeover = offer.IsTakeover,
                 IsSuspect = offer.IsSuspect,
                 MayBeDivided = isNewCell && dividesCells && indices.Length == 1,
-                KeepsPaths = isNewCell && campaign.Size.KeepsPaths,
             };
             var active = Add(silo, assignment);
             if (overdue is not null)

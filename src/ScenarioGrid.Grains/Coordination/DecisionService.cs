@@ -19,10 +19,10 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <param name="division">The choice of the cases to divide.</param>
 /// <param name="memory">The budget for the values of divided cells.</param>
 /// <param name="localRun">The run of an embedded silo, or null.</param>
-/// <param name="localPaths">The values of the paths of that run, or null.</param>
+/// <param name="localPaths">Receives the values of the paths of that run. May be null.</param>
 internal sealed class DecisionService(
     PlanCache plans, IJobStore store, DivisionPolicy division, DecisionMemoryBudget memory, RunFolder? localRun = null,
-    IPathValueCache? localPaths = null) : IDecisionService
+    IPathSink? localPaths = null) : IDecisionService
 {
     public Task<SweepDecision?> BeginAsync(CampaignRecord campaign) => plans.BeginFollowUpAsync(campaign);
 
@@ -30,19 +30,16 @@ internal sealed class DecisionService(
         CampaignRecord campaign, long cell, ICaseQueue cases, CancellationToken stop)
     {
         var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
-        var runner = new QueueRunner(plan.Campaign, cases, new ShardReader(store, campaign), stop)
+        var runner = new QueueRunner(plan.Campaign, cases, stop)
         {
             Policy = division,
             Share = DividedCells.GetShare(campaign.Cells),
         };
         TaskOutcome Join()
         {
-            var collector = campaign.Size.KeepsPaths && localPaths is null ? new PathCollector() : null;
-            var result = DividedCell.Run(plan, cell, runner, localPaths ?? collector);
-            var paths = collector?.Take(result) ?? [];
-            return new TaskOutcome(Assignment: 0, cell / Shard.Capacity, cell, [.. result.ToBytes(), .. paths])
+            var result = DividedCell.Run(plan, cell, runner, localPaths);
+            return new TaskOutcome(Assignment: 0, cell / Shard.Capacity, cell, result.ToBytes())
             {
-                PathBytes = paths.Length,
                 Contributors = runner.Authors,
             };
         }
@@ -102,6 +99,6 @@ internal sealed class DecisionService(
     private async Task<QueueRunner> CreateRunnerAsync(CampaignRecord campaign, ICaseQueue cases, CancellationToken stop)
     {
         var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
-        return new QueueRunner(plan.Campaign, cases, new ShardReader(store, campaign), stop) { Policy = division };
+        return new QueueRunner(plan.Campaign, cases, stop) { Policy = division };
     }
 }

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Coordination;
 
@@ -12,14 +10,12 @@ internal sealed class QueueRunner : DividingRunner
 {
     private readonly ConcurrentDictionary<string, bool> _authors = new();
     private readonly ICaseQueue _queue;
-    private readonly ShardReader _stored;
     private readonly CancellationToken _stop;
 
-    public QueueRunner(Campaign campaign, ICaseQueue queue, ShardReader stored, CancellationToken stop)
+    public QueueRunner(Campaign campaign, ICaseQueue queue, CancellationToken stop)
         : base(campaign)
     {
         _queue = queue;
-        _stored = stored;
         _stop = stop;
         Rate = queue.Rate;
     }
@@ -33,9 +29,6 @@ internal sealed class QueueRunner : DividingRunner
     public override int Workers => (int)Math.Ceiling(Share * _queue.Workers);
 
     public override void BeginStep(string name) => _queue.Step = name;
-
-    public override IReadOnlyList<StressCasePaths> ReadSweptPaths(long cell) =>
-        _stored.ReadPathsAsync(cell).WaitAsync(_stop).GetAwaiter().GetResult();
 
     protected override int KeepDivision(CaseRequest request, int rangePaths) =>
         _queue.KeepDivision(request.ToJson(), rangePaths);

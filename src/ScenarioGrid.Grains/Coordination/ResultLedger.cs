@@ -179,7 +179,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     {
         var shard = _open[outcome.Shard];
         var index = ShardRecord.GetIndex(outcome.Cell);
-        var bytes = outcome.PathBytes == 0 ? outcome.Result : outcome.Result[..^outcome.PathBytes];
+        var bytes = outcome.Result;
         var result = CellResult.Read(bytes);
         var hash = ShardRecord.ComputeHash(result);
         var author = ResultAuthor.Create(silo, outcome.Contributors ?? []);
@@ -209,7 +209,6 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             case CommitOutcome.Stored:
                 CountWork(shard, outcome);
                 Store(shard, result, bytes);
-                StorePaths(outcome);
                 break;
             case CommitOutcome.Corrected:
                 Revision++;
@@ -321,14 +320,6 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         if (shard.IsRangeOfCell)
         {
             writer.Add(new StoreEffect.Include(StoreKeys.Replicas(_id), shard.Case!.Request));
-        }
-    }
-
-    private void StorePaths(TaskOutcome outcome)
-    {
-        if (outcome.PathBytes > 0 && TryReserve(outcome.PathBytes))
-        {
-            writer.Add(new StoreEffect.Put(StoreKeys.Paths(_id, outcome.Cell), outcome.Result[^outcome.PathBytes..]));
         }
     }
 

@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.Execution;
 [GrainType("scenario")]
 internal sealed class ScenarioGrain(
     PlanCache plans, ComputePool compute, DivisionPolicy division, PartitionServices services,
-    IPathValueCache? pathValues = null,
+    IPathSink? pathValues = null,
     SimulationStore? store = null) : Grain, IScenarioGrain
 {
     private Assignment? _assignment;
@@ -25,13 +25,12 @@ internal sealed class ScenarioGrain(
     private Instance[]? _instances;
 
     private CellRunner? _runner;
-    private PathCollector? _paths;
     private PartitionedRunner? _partitioned;
 
     public async Task Begin(PlanReference reference, Assignment assignment)
     {
         _partitioned?.End();
-        DropRunner();
+        _runner = null;
         if (reference != _reference)
         {
             _plan = await plans.GetAsync(reference, SelectStore(reference, assignment));
@@ -51,7 +50,7 @@ internal sealed class ScenarioGrain(
     {
         _partitioned?.End();
         _assignment = null;
-        DropRunner();
+        _runner = null;
         _partitioned = null;
         _instances = null;
         DeactivateOnIdle();
@@ -75,7 +74,7 @@ internal sealed class ScenarioGrain(
         if (assignment.MayBeDivided && before == 0 && !runner.IsDone && division.IsExpensive(_plan, seconds, pathTicks))
         {
             _assignment = null;
-            DropRunner();
+            _runner = null;
             return new WorkReport([], pathTicks) { IsHandedBack = true };
         }
 
@@ -83,7 +82,6 @@ internal sealed class ScenarioGrain(
         return new WorkReport([.. results.Select(result => result.ToBytes())], pathTicks)
         {
             UnfinishedPathTicks = runner.PathTicks - runner.FinishedPathTicks,
-            SweptPaths = _paths is null ? null : results.ToDictionary(result => result.Cell, _paths.Take),
         };
     }
 
@@ -92,10 +90,9 @@ internal sealed class ScenarioGrain(
         _instances ??= ScenarioFactory.CreateInstances(_plan);
 
         // A local run keeps the paths in its folder.
-        _paths = assignment.KeepsPaths && pathValues is null ? new PathCollector() : null;
-        var pathCache = _reference!.Case is null ? pathValues ?? _paths : null;
+        var sink = _reference!.Case is null ? pathValues : null;
         var own = SelectStore(_reference, assignment);
-        return new CellRunner(_plan, _instances, assignment.Cells, pathCache) { Store = own };
+        return new CellRunner(_plan, _instances, assignment.Cells, sink) { Store = own };
     }
 
     /// <summary>Returns the store of a silo on the user's own machine. A verification always simulates.</summary>
@@ -124,15 +121,9 @@ internal sealed class ScenarioGrain(
             // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
             // either for a new attempt or for other cells of this worker.
             _assignment = null;
-            DropRunner();
+            _runner = null;
             _instances = null;
             throw new GridException(GridErrorCode.Stuck, e.Message, runner.Cell);
         }
-    }
-
-    private void DropRunner()
-    {
-        _runner = null;
-        _paths = null;
     }
 }

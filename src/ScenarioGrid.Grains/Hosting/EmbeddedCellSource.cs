@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Hosting;
 /// <param name="folder">The run.</param>
 /// <param name="workers">Number of worker slots.</param>
 /// <param name="pathValues">Receives the values of the individual paths. May be null.</param>
-public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathValueCache? pathValues = null) : ICellSource
+public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathSink? pathValues = null) : ICellSource
 {
     /// <inheritdoc cref="CellRunner.Store"/>
     public SimulationStore Store { get; init; } = SimulationStore.None;

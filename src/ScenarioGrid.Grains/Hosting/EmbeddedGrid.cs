@@ -69,7 +69,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
     /// <param name="run">The run whose decision the silo makes. May be null.</param>
     /// <param name="store">The paths that need not be simulated again. May be null.</param>
     public static async Task<EmbeddedGrid> StartAsync(
-        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathValueCache? pathValues = null,
+        ComponentCatalog catalog, int workers, ScenarioPlan? plan = null, IPathSink? pathValues = null,
         RunFolder? run = null, SimulationStore? store = null)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
@@ -89,7 +89,7 @@ public sealed class EmbeddedGrid : IAsyncDisposable
             builder.Services.AddSingleton(run);
         }
 
-        builder.Services.AddSingleton(store ?? SimulationStore.None);
+        builder.Services.AddSingleton((store ?? SimulationStore.None).OrMemory());
 
         // The only user is the one who has started the run, and can stop it.
         builder.Services.AddSingleton(

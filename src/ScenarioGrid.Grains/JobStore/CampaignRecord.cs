@@ -170,10 +170,10 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>Number of stress cases. Each has as many path-ticks as the base case.</summary>
     public int StressCases { get; init; }
 
-    /// <summary>Memory that the store may use for the values of paths: of ranges and of the sweep, in bytes.</summary>
+    /// <summary>Memory that the store may use for the values of ranges of paths, in bytes.</summary>
     public long ValueBytes { get; init; }
 
-    /// <summary>True if the store keeps the values of the sweep's paths for the decision.</summary>
+    /// <summary>True if an earlier version has stored the sweep's paths, which must be deleted.</summary>
     public bool KeepsPaths { get; init; }
 
     /// <summary>Estimates the resources of a campaign's cells.</summary>
@@ -196,13 +196,11 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
         var pathTicks = (long)campaign.Paths * campaign.Ticks;
         var caseValueBytes = (long)campaign.Paths * campaign.Measures.Count * sizeof(double);
         var sweptValueBytes = Math.Min(plan.Cells.Count, MaxCellsWithPaths) * caseValueBytes;
-        var pathsFit = plan.Cells.Count <= MaxCellsWithPaths && 2 * sweptValueBytes <= MaxValueBytes;
         return new CellSize(pathTicks, CellRunner.GetTimeSliceSize(plan), resultBytes, WorkerMemory.Estimate(plan))
         {
             DecisionBytes = hasCases && criteria > 0 ? decisionBytes : 0,
             StressCases = campaign.StressCases.All.Count,
             ValueBytes = Math.Min(MaxValueBytes, 2 * sweptValueBytes + DividedCases * caseValueBytes),
-            KeepsPaths = hasCases && criteria > 0 && pathsFit,
         };
     }
 

@@ -1,8 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -43,20 +41,6 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
         while (entries.Values.Length == PageSize);
 
         return results;
-    }
-
-    /// <summary>Reads the values behind the stored result of a cell. Returns none unless they are intact.</summary>
-    /// <exception cref="StoreException">The store is unavailable.</exception>
-    public async Task<IReadOnlyList<StressCasePaths>> ReadPathsAsync(long cell)
-    {
-        var stored = campaign.Size.KeepsPaths ? await store.ReadAsync(StoreKeys.Paths(campaign.Id, cell)) : [];
-        if (stored is not [{ Value: { } bytes }])
-        {
-            return [];
-        }
-
-        var record = (await ReadRecordsAsync(cell / Shard.Capacity))[0];
-        return SweptPathFormat.Read(bytes, record.GetHash(ShardRecord.GetIndex(cell)));
     }
 
     /// <summary>Returns the keys of the campaign's stored cases.</summary>

@@ -77,7 +77,7 @@ public static class StoreKeys
     /// <summary>Set of the requests of the ranges of divided cells, which a replica may need.</summary>
     public static string Replicas(string id) => $"c/{id}/replicas";
 
-    /// <summary>The values of a cell's paths, until the decision is made.</summary>
+    /// <summary>The values of a cell's paths that an earlier version has stored. They are only deleted.</summary>
     public static string Paths(string id, long cell) => $"c/{id}/p/" + cell.ToString(CultureInfo.InvariantCulture);
 
     public static string Counters(string id) => $"c/{id}/counters";

@@ -120,10 +120,8 @@ internal sealed class AssignmentRun(
         GridMeter.TaskSeconds.Record(seconds);
         foreach (var result in report.Results)
         {
-            var paths = report.SweptPaths?.GetValueOrDefault(Cell) ?? [];
-            outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, Cell, [.. result, .. paths])
+            outbox.Add(new TaskOutcome(Assignment.Id, Assignment.Shard, Cell, result)
             {
-                PathBytes = paths.Length,
                 Seconds = seconds,
                 PathTicks = UnreportedPathTicks - report.UnfinishedPathTicks,
                 Contributors = report.PartitionHosts?.GetValueOrDefault(Cell),

@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.StressMaps;
 using ScenarioGrid.Bench;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
@@ -119,14 +120,15 @@ public sealed class ClusterDivisionTests
         // No path breaches the limit, but 64 are too few to show that for a 99th percentile.
         var text = RandomWalk.CreateCampaign(64, ticks: 100, lines: "limits: [walk.value.p99 < 3]");
         var local = await CampaignRunner.RunAsync(ReferenceCampaign.Read(text), new CampaignRunOptions { Workers = 1 });
-        await using var cluster = await StartAsync(silos);
+        var store = SimulationStore.CreateInMemory();
+        await using var cluster = await TestCluster.Start(
+            silos, workers: 1, configure: silo => DivideAll(silo.ConfigureServices(all => all.AddSingleton(store))));
 
         var (status, _) = await cluster.Run(new CampaignSubmission(text, 64));
 
         var appended = local.Evidence.ExtraPaths!.Used;
         Assert.True(appended > 0);
         Assert.Equal(100 * appended, status.GetPhases().Single(phase => phase.Name == "more paths").PathTicks);
-        Assert.Null((await cluster.Store.ReadAsync(StoreKeys.Paths(status.Campaign, 0)))[0].Value);
     }
 
     [Fact]

@@ -73,8 +73,7 @@ internal static class ResumeCommand
 
         if (!Directory.Exists(Path.Combine(folder.FullPath, PathTable.BaseCaseTable)))
         {
-            terminal.WriteMessage(
-                $"all paths will be recomputed: {folder.Id} did not store them, because it has too many");
+            terminal.WriteMessage($"{folder.Id} did not store its paths; those that are not cached will be recomputed");
         }
 
         var campaign = await CampaignArguments.ReadAsync(

@@ -109,7 +109,7 @@ internal static class RunCommand
             return FormattableString.Invariant($", {doneCells} already done");
         }
 
-        var stored = SweepReuse.CountStored(sweep.Plan, sweep.Store);
+        var stored = sweep.StoredCells.Length;
         return stored > 0 ? FormattableString.Invariant($", {stored} simulated before") : "";
     }
 }

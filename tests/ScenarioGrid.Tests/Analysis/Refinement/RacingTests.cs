@@ -106,17 +106,6 @@ public sealed class RacingTests
     }
 
     [Fact]
-    public void A_stopped_cell_writes_no_paths_to_a_cache_without_room()
-    {
-        var cache = new FullCache();
-
-        var results = CellRunner.Run(new ScenarioPlan(Create(Uncertain)), pathCache: cache);
-
-        Assert.Contains(results, result => result.IsStopped);
-        Assert.Equal(0, cache.Writes);
-    }
-
-    [Fact]
     public void A_comparison_with_a_stopped_cell_is_undecided()
     {
         var state = Sweep(Create(Uncertain));
@@ -258,17 +247,6 @@ public sealed class RacingTests
         limits: [book.loss.{{statistic}} < {{limit}}]
         {{rest}}
         """, Catalog);
-
-    private sealed class FullCache : IPathValueCache
-    {
-        public int Writes { get; private set; }
-
-        public bool HasRoom => false;
-
-        public IReadOnlyList<StressCasePaths> Read(long cell) => [];
-
-        public void Write(long cell, IReadOnlyList<StressCasePaths> cases) => Writes++;
-    }
 }
 
 /// <summary>A loss that is uniformly distributed between 0 and the product of its parameters.</summary>

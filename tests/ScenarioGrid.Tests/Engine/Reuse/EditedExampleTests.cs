@@ -49,7 +49,7 @@ public sealed partial class EditedExampleTests : IDisposable
     {
         var plan = new ScenarioPlan(campaign);
         var settings = plan.Cells.Settings(0);
-        return store.Contains(Assert.NotNull(plan.GetColumns(settings).GetKey(settings)));
+        return store.Contains(Assert.NotNull(plan.GetColumns(settings).GetCase(settings).ComputeKey()));
     }
 
     private static IEnumerable<Edit> ListCampaignEdits(string file, string text)

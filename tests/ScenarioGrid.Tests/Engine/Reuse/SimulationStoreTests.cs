@@ -2,6 +2,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Tests.Engine.Reuse;
 
@@ -28,7 +29,7 @@ public sealed class SimulationStoreTests : IDisposable
               step: {cost: cost + hedged * slippage}
               measures: {cost: final}
           stress:
-            - {at: 1h, shock: key-compromise, target: bridge}
+            - {name: keys, at: 1h, shock: key-compromise, target: bridge}
         sweep: {bridge.bucketCapacity: [6M USD, 12M USD]}
         uncertainties: {eth.spot: [1100 USD]}
         objectives: {price: minimise eth.price.mean}
@@ -54,6 +55,10 @@ public sealed class SimulationStoreTests : IDisposable
     [InlineData("[6M USD, 12M USD]", "[3M USD, 6M USD, 12M USD]", 2)]
     [InlineData("[6M USD, 12M USD]", "[12M USD]", 0)]
     [InlineData("[1100 USD]", "[1100 USD, 900 USD]", 2)]
+    [InlineData("[1100 USD]", "[1100 USD], eth.volatility: [50 %/yr]", 2)]
+    [InlineData("[1100 USD]", "[1100 USD], bridge.detectionTime: [10m]", 2)]
+    [InlineData("[1100 USD]", "[1100 USD], keys.severity: [0.5]", 2)]
+    [InlineData("12M USD]}", "12M USD], bridge.bucketRate: [24M USD/d, 12M USD/d]}", 4)]
     [InlineData("cost + hedged", "cost + 2 * hedged", 4)]
     [InlineData("campaign: reuse", "campaign: reuse\nseed: 7", 4)]
     [InlineData("at: 1h", "at: 30m", 4)]
@@ -96,7 +101,77 @@ public sealed class SimulationStoreTests : IDisposable
         var work = StoreRig.Run(campaign, _rig.Open(), requests);
 
         Assert.Equal(StoreRig.Run(campaign, SimulationStore.None, requests) with { PathTicks = 0 }, work);
-        Assert.Equal(2, SweepReuse.CountStored(new ScenarioPlan(campaign), _rig.Open()));
+        Assert.Equal([0, 1], SweepReuse.FindStored(new ScenarioPlan(campaign), _rig.Open()));
+    }
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void More_paths_are_appended_to_those_of_the_sweep(bool isStressCase)
+    {
+        var store = SimulationStore.CreateInMemory();
+        StoreRig.Sweep(_campaign, store);
+        var first = new CaseRequest(isStressCase ? [6e6, 1100] : [6e6], 192) { MeasuresOnlyCriteria = isStressCase };
+
+        foreach (var request in new[] { first, first with { Paths = 320, KnownPaths = 192 } })
+        {
+            var expected = StoreRig.Run(_campaign, SimulationStore.None, request);
+            Assert.Equal(expected with { PathTicks = 2 * Case }, StoreRig.Run(_campaign, store, request));
+        }
+    }
+
+    [Theory]
+    [InlineData(64), InlineData(100), InlineData(256), InlineData(300)]
+    public void Known_paths_that_the_store_has_lost_are_simulated_in_a_divided_case(int known)
+    {
+        var request = new CaseRequest([6e6], 256) { KnownPaths = known };
+        var runner = new LocalCaseRunner(_campaign, new ParallelOptions { MaxDegreeOfParallelism = 4 })
+        {
+            Policy = new DivisionPolicy(MinSeconds: 0),
+        };
+        runner.Rate.Add(1, 1);
+
+        Assert.Equal(CaseSimulator.Run(_campaign, request).ToBytes(), runner.Run([request])[0].ToBytes());
+    }
+
+    [Fact]
+    public void Each_named_case_is_served_by_the_run_that_has_simulated_it()
+    {
+        static Campaign Create(string cases) => TestCampaigns.Parse(Text.Replace("sweep:", $$"""
+                - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %}
+              cases: { {{cases}} }
+            sweep:
+            """, StringComparison.Ordinal));
+        StoreRig.Sweep(Create("theft: [keys], fall: [crash]"), _rig.Open());
+        var added = Create("both: [keys, crash], theft: [keys], fall: [crash]");
+        var reordered = Create("fall: [crash], both: [keys, crash]");
+
+        Assert.Equal(StoreRig.Sweep(added, SimulationStore.None), StoreRig.Sweep(added, _rig.Open()));
+        var expected = StoreRig.Sweep(reordered, SimulationStore.None);
+        Assert.Equal(expected with { PathTicks = 0 }, StoreRig.Sweep(reordered, _rig.Open()));
+    }
+
+    [Fact]
+    public void Only_a_cell_whose_every_case_is_stored_is_evaluated_without_simulation()
+    {
+        StoreRig.Sweep(_campaign, _rig.Open(), cells: [1]);
+        var plan = new ScenarioPlan(_campaign);
+        var stressed = TestCampaigns.Parse(Text.Replace("[1100 USD]", "[1100 USD, 900 USD]", StringComparison.Ordinal));
+        CellResult? Evaluate(ScenarioPlan of, long cell) => SweepReuse.Evaluate(of, cell, _rig.Open(), null, default);
+
+        Assert.Equal(CellRunner.Run(plan, [1])[0].ToBytes(), Evaluate(plan, 1)?.ToBytes());
+        Assert.Null(Evaluate(plan, 0));
+        Assert.Null(Evaluate(new ScenarioPlan(stressed), 1));
+    }
+
+    [Fact]
+    public void A_store_in_memory_drops_its_oldest_values()
+    {
+        var store = new SimulationStore(new ValueMemory(maxBytes: 1 << 16));
+        var campaigns = Enumerable.Range(1, 16).Select(seed => _campaign with { Seed = (ulong)seed }).ToList();
+        var first = campaigns.ConvertAll(campaign => StoreRig.Sweep(campaign, store));
+
+        Assert.Equal(first[^1] with { PathTicks = 0 }, StoreRig.Sweep(campaigns[^1], store));
+        Assert.Equal(first[0], StoreRig.Sweep(campaigns[0], store));
     }
 
     [Fact]

@@ -45,33 +45,17 @@ public class StressCaseSequenceTests
         Assert.Equal(GetCriteria(Run("5M USD", "1.4", "uncertainties: {}", limit: null)), cell.StressCases[3]);
     }
 
-    [Theory]
-    [InlineData(72), InlineData(200)]
-    public void Cached_paths_are_reused_and_give_identical_results(int pathCount)
-    {
-        var fresh = Run("20M USD", severity: "1", lines: "", paths: pathCount).Cell.ToBytes();
-        var cache = new InMemoryPathCache();
-        Run("20M USD", severity: "1", lines: "", cache: cache);
-        Assert.Equal(fresh, Run("20M USD", severity: "1", lines: "", paths: pathCount, cache: cache).Cell.ToBytes());
-
-        // Changing a cached value changes the result, which proves that the cache is used.
-        Run("20M USD", severity: "1", lines: "", cache: cache);
-        Array.ForEach(cache.Cases[0].Values, v => v![0] += 1);
-        Assert.NotEqual(fresh, Run("20M USD", severity: "1", lines: "", paths: pathCount, cache: cache).Cell.ToBytes());
-    }
-
     private static Estimate[] GetCriteria((Campaign Campaign, CellResult Cell) run) =>
         [.. run.Campaign.CriterionStatistics()
         .Select(j => run.Cell.At(j.Measure, j.Statistic, run.Campaign.Statistics.Count))];
 
     private static (Campaign Campaign, CellResult Cell) Run(
-        string liquidity, string severity, string lines, string? limit = "1B USD", int block = 64,
-        int paths = 72, IPathValueCache? cache = null)
+        string liquidity, string severity, string lines, string? limit = "1B USD", int block = 64)
     {
         var campaign = TestCampaigns.Parse($$"""
             version: 1
             campaign: stress-cases
-            paths: {{paths}}
+            paths: 72
             scenario:
               horizon: 4h
               tick: 10m
@@ -90,17 +74,6 @@ public class StressCaseSequenceTests
             {{lines}}
             """);
         var plan = new ScenarioPlan(campaign, block);
-        return (campaign, Assert.Single(CellRunner.Run(plan, [0], cache)));
-    }
-
-    private sealed class InMemoryPathCache : IPathValueCache
-    {
-        public IReadOnlyList<StressCasePaths> Cases { get; private set; } = [];
-
-        public bool HasRoom => true;
-
-        public IReadOnlyList<StressCasePaths> Read(long cell) => Cases;
-
-        public void Write(long cell, IReadOnlyList<StressCasePaths> cases) => Cases = cases;
+        return (campaign, Assert.Single(CellRunner.Run(plan, [0])));
     }
 }
