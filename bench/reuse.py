@@ -44,6 +44,7 @@ def list_campaigns(book: Path | None) -> dict[str, tuple[Path, Edit, dict[str, E
                 "one more level": [("17700k USD", "17700k USD, 18M USD")],
             },
         ),
+        "pool": (ROOT / "examples/chains/service-pool.yaml", [], {}),
         "cheap": (ROOT / "bench/million.yaml", [("steps: 1000}\n  pool", "steps: 27}\n  pool")], {}),
     }
     return campaigns | ({"book": (book, [], {"a limit": limit})} if book else {})

@@ -69,6 +69,9 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <summary>True to measure each limited loss that can shrink at its peak.</summary>
     public bool MeasuresPeaks { get; init; }
 
+    /// <summary>True if the peaks of this case will probably be requested next. It changes no result.</summary>
+    public bool PrecedesPeaks { get; init; }
+
     /// <summary>True to leave free credit out of those peaks.</summary>
     public bool OmitsFreeCredit { get; init; }
 

@@ -44,6 +44,7 @@ public static class CaseSimulator
             KeepsPathValues = request.KeepsPathValues || request.OmitsEstimates,
             OmitsEstimates = request.OmitsEstimates,
             Probed = probed,
+            CheckedCell = request.PrecedesPeaks ? 0 : null,
             LaterMoves = request.Continuation is { IsControl: false } later ? later.Moves : null,
             LossHorizon = request is { MeasuresPeaks: true, Continuation: not null }
                 ? new WorstHorizon(single.Grid.IndexAt(campaign.Grid.Horizon) - 1, High: 0)

@@ -130,6 +130,10 @@ public sealed class DividedCell
         _sequence.AddCached(new StressCasePaths(request.Settings, values));
     }
 
-    private CaseRequest CreateRequest(double[] settings, int first, int end) =>
-        new(settings, end) { ValuesFrom = first, MeasuresOnlyCriteria = settings.Length > _plan.Cells.Axes.Count };
+    private CaseRequest CreateRequest(double[] settings, int first, int end) => new(settings, end)
+    {
+        ValuesFrom = first,
+        MeasuresOnlyCriteria = settings.Length > _plan.Cells.Axes.Count,
+        PrecedesPeaks = _cell == _plan.CheckedCell,
+    };
 }

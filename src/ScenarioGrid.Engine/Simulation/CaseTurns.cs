@@ -1,3 +1,5 @@
+using ScenarioGrid.Kernel.Components;
+
 namespace ScenarioGrid.Engine.Simulation;
 
 /// <summary>The simulation of a cell on one block of paths, in one named case after the other.</summary>
@@ -9,7 +11,7 @@ internal sealed class CaseTurns
 {
     private readonly ScenarioPlan _plan;
     private readonly double[] _settings;
-    private readonly double[][] _values;
+    private readonly CaseValues _values;
     private readonly int _casePaths;
     private readonly int _firstBuffered;
     private readonly ScenarioBlock[] _blocks;
@@ -29,7 +31,7 @@ internal sealed class CaseTurns
         _plan = values.Simulated.Plan;
         _firstBuffered = plan.FirstSimulatedPath;
         _settings = values.Simulated.Settings;
-        _values = values.Columns;
+        _values = values;
         _casePaths = sequence.Paths;
         Paths = plan.GetPaddedPathCount(blockIndex, _casePaths);
         _blocks = new ScenarioBlock[values.NamedCases.Length];
@@ -100,7 +102,10 @@ internal sealed class CaseTurns
     {
         var first = _firstPath - _firstBuffered;
         var count = Math.Min(_plan.BlockPaths, _casePaths - _firstPath);
-        _blocks[_turn].ReadPorts(_values, first, count);
+        var block = _blocks[_turn];
+        block.ReadPorts(_values.Columns, first, count);
+        _values.IsAffected |= _values.TriesCredit
+            && block.Instances.Any(instance => FreeCredit.Find(instance.Component) is { HadNoEffect: false });
         if (_turn + 1 < _blocks.Length)
         {
             BeginTurn(_turn + 1);

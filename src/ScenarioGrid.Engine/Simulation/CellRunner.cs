@@ -43,6 +43,9 @@ public sealed class CellRunner
     private StoredBlock? _requested;
     private int _blockIndex;
 
+    /// <summary>True once a case had to be repeated without free credit, as its siblings would probably be.</summary>
+    private bool _avoidsCredit;
+
     /// <summary>Creates a runner for the given cells.</summary>
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="instances">The instances of the campaign, in tick order.</param>
@@ -142,12 +145,16 @@ public sealed class CellRunner
             {
                 pathTicks -= _plan.Block is { } request ? AdvanceRequest(request, pathTicks) : AdvanceBlock(pathTicks);
             }
+            catch (Exception exception) when (_case is { TriesCredit: true } && IsFault(exception))
+            {
+                OmitCredit();
+            }
             catch (ScenarioFaultException fault)
             {
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
                 HandleFault(_plan.Block is null ? Locate(fault).Message : fault.Message);
             }
-            catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
+            catch (Exception exception) when (IsFault(exception))
             {
                 // An exception in a component would recur on a retry, so it fails the cell like any other fault.
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
@@ -155,6 +162,9 @@ public sealed class CellRunner
             }
         }
     }
+
+    private static bool IsFault(Exception exception) =>
+        exception is not (OutOfMemoryException or WorkCancelledException);
 
     private long AdvanceRequest(BlockRequest request, long pathTicks)
     {
@@ -182,7 +192,7 @@ public sealed class CellRunner
             _stressCases = new StressCaseSequence(_plan, Cell, _values, _sink);
         }
 
-        if (_block is null)
+        if (_case is null)
         {
             _case = new CaseValues(_plan, _stressCases!, _values, Store);
             if (SkipsUnstored && _stressCases!.PathsDone < _stressCases.Paths)
@@ -191,6 +201,14 @@ public sealed class CellRunner
                 return 1;
             }
 
+            if (Cell == _plan.CheckedCell && !_avoidsCredit)
+            {
+                _case.TryCredit();
+            }
+        }
+
+        if (_block is null)
+        {
             _blockIndex = _stressCases!.FirstBlock - 1;
             NextBlock();
             if (_block is null)
@@ -218,8 +236,16 @@ public sealed class CellRunner
         var next = _blockIndex + 1;
         if (next == _stressCases!.Blocks)
         {
-            _case!.Complete();
-            EndCase(_stressCases.Advance());
+            if (_case!.TryComplete())
+            {
+                _case = null;
+                EndCase(_stressCases.Advance());
+            }
+            else
+            {
+                OmitCredit();
+            }
+
             return;
         }
 
@@ -241,12 +267,21 @@ public sealed class CellRunner
         }
     }
 
+    /// <summary>Begins the current case again without free credit.</summary>
+    private void OmitCredit()
+    {
+        _case!.OmitCredit();
+        _avoidsCredit = true;
+        _block = null;
+    }
+
     private void EndCase(bool hasMore)
     {
         if (hasMore)
         {
             // The next case may have different parameters, so the instances must be bound again.
             _block = null;
+            _case = null;
         }
         else
         {
@@ -304,7 +339,7 @@ public sealed class CellRunner
         {
             return located;
         }
-        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
+        catch (Exception exception) when (IsFault(exception))
         {
             return fault;
         }

@@ -75,6 +75,7 @@ public sealed class ScenarioPlan
         _facts = new(() => new MeasureFacts(campaign), LazyThreadSafetyMode.PublicationOnly);
         _measuresByCase = new(() => campaign.Measures.Index().Where(measure => !measure.Item.IsSum)
             .ToLookup(measure => measure.Item.Case, measure => measure.Index));
+        CheckedCell = campaign.JudgedProposal;
         _cases = new ScenarioPlan?[campaign.NamedCases.Count];
     }
 
@@ -131,6 +132,9 @@ public sealed class ScenarioPlan
     /// <summary>True if the plan is only started and never stepped, so that the length of its ticks is free.</summary>
     internal bool HasProvisionalGrid { get; init; }
 
+    /// <summary>The cell whose peaks a check will probably read, or null.</summary>
+    internal long? CheckedCell { get; init; }
+
     /// <summary>The test of which the only cell is a later stage, or null.</summary>
     internal SequentialTest? Retest { get; init; }
 
@@ -172,7 +176,7 @@ public sealed class ScenarioPlan
     internal IEnumerable<int> PortMeasures => _measuresByCase.Value[NamedCase ?? 0];
 
     /// <summary>True if lenders and exchanges add their <see cref="FreeCredit"/> to their peak bad debt.</summary>
-    private bool CountsFreeCredit =>
+    internal bool CountsFreeCredit =>
         Block is { ReportsCredit: true } || Campaign.Measures.Any(measure => measure.CountsFreeCredit);
 
     /// <summary>Returns the scope of each instance that counts <see cref="FreeCredit"/>. It is empty if none does.

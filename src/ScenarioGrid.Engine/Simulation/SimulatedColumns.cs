@@ -50,13 +50,22 @@ internal sealed class SimulatedColumns
     /// <summary>Returns a case without some of the axes that <see cref="DeclaredLevels.Find"/> returns.</summary>
     public SimulatedCase GetCase(double[] settings, ulong omittedAxes)
     {
-        var variant = _byOmittedAxes.GetOrAdd(omittedAxes, axes =>
-        {
-            var input = SimulationInput.Create(_source, settings, axes);
-            var common = input with { Campaign = input.Campaign with { NamedCases = [] } };
-            return new SimulatedCase.Variant(new(() => input.CreatePlan(_source, _measures)), new(common.ComputeKey));
-        });
+        var variant = _byOmittedAxes.GetOrAdd(
+            omittedAxes, axes => CreateVariant(SimulationInput.Create(_source, settings, axes)));
         return new SimulatedCase(variant, DeclaredLevels.Omit(settings, omittedAxes));
+    }
+
+    /// <summary>Returns a case in which free credit counts, or null if it has no lender or exchange.</summary>
+    public SimulatedCase? GetCaseWithCredit(double[] settings)
+    {
+        if (new CreditSetup(_source, settings).ListScopes() is not [_, ..] scopes)
+        {
+            return null;
+        }
+
+        var omitted = _source.DeclaredLevels.Find(settings);
+        var input = SimulationInput.Create(_source, settings, omitted) with { CreditScopes = scopes };
+        return new SimulatedCase(CreateVariant(input), DeclaredLevels.Omit(settings, omitted));
     }
 
     /// <summary>Fills in the stored values of the first measures.</summary>
@@ -82,6 +91,12 @@ internal sealed class SimulatedColumns
         int[] kept = [.. Enumerable.Range(0, columns.Length).Where(at => namedCases.Contains(columns[at].NamedCase))];
         ulong[] ids = [.. kept.Select(at => columns[at].Id)];
         store.Add(key, firstPath, ids, Array.ConvertAll(kept, at => buffers[at]));
+    }
+
+    private SimulatedCase.Variant CreateVariant(SimulationInput input)
+    {
+        var common = input with { Campaign = input.Campaign with { NamedCases = [] } };
+        return new SimulatedCase.Variant(new(() => input.CreatePlan(_source, _measures)), new(common.ComputeKey));
     }
 
     /// <summary>Adds a column of zeros for each named case. It shows that a case without measures had no fault.

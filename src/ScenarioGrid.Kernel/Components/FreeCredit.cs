@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
+using System.Runtime.InteropServices;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 
@@ -17,7 +18,7 @@ namespace ScenarioGrid.Kernel.Components;
 /// ignored, so the amount is an upper bound.
 /// </para>
 /// <para>
-/// The checks of a pass add it to the peak of the bad debt. In any other simulation <see cref="Scope"/> is null, and
+/// The checks of a pass add it to the peak of the bad debt. While <see cref="Scope"/> is null it does not count, and
 /// no other member may be called. Credit that a staged attack can take is left to that attack.
 /// </para>
 /// </remarks>
@@ -44,6 +45,11 @@ public sealed class FreeCredit(params IReadOnlyList<string> oracleSlots) : Part
 
     private static readonly ConcurrentDictionary<Type, PropertyInfo[]?> Paths = [];
 
+    /// <summary>True if the last loss that was counted has been passed to <see cref="Raise"/>.</summary>
+    private bool _isSettled;
+
+    private bool _hasRaised;
+
     /// <summary>Number of staged attacks that borrow whenever that pays.</summary>
     public Lane<Count> StagedBorrowers { get; } = Lane.Inbox<Count>();
 
@@ -58,6 +64,10 @@ public sealed class FreeCredit(params IReadOnlyList<string> oracleSlots) : Part
 
     /// <summary>What the campaign accepts, or null if free credit does not count in this simulation.</summary>
     public CreditScope? Scope { get; private set; }
+
+    /// <summary>True if every simulation of the component so far would have been the same without a scope.</summary>
+    /// <remarks>It only saves simulations. It is false for a component that does not use <see cref="Raise"/>.</remarks>
+    public bool HadNoEffect => _isSettled && !_hasRaised;
 
     /// <summary>Returns true if a kind of component has this part.</summary>
     public static bool IsPartOf(Type component) => FindPath(component) is not null;
@@ -159,6 +169,7 @@ public sealed class FreeCredit(params IReadOnlyList<string> oracleSlots) : Part
     /// <param name="i">Index of the vector of paths.</param>
     public Vec Count(in CreditOffer unstaged, in CreditOffer all, Vec loss, int i)
     {
+        _isSettled = false;
         var amount = Vec.Max(unstaged.Loss - Scope!.AcceptedLoss, 0);
         Store(first: 0, amount > CreditRecord[(int)CreditFact.Loss, i], unstaged with { Loss = amount }, i);
 
@@ -176,6 +187,16 @@ public sealed class FreeCredit(params IReadOnlyList<string> oracleSlots) : Part
         Store(Pending, grows, all with { Loss = doubted }, i);
         pendingTotal = Vec.Select(grows, loss + doubted, Vec.Where(isDoubtful, pendingTotal));
         return Vec.Max(loss + amount, missedTotal);
+    }
+
+    /// <summary>Includes a counted loss in the peak bad debt. Free credit must change nothing else.</summary>
+    public void Raise(Lane<Usd> peak, Vec loss, int i)
+    {
+        // The bits are compared, because 0 and -0 can give different results.
+        ReadOnlySpan<Vec> both = [peak[i], Vec.Max(peak[i], loss)];
+        _hasRaised |= !MemoryMarshal.AsBytes(both[..1]).SequenceEqual(MemoryMarshal.AsBytes(both[1..]));
+        _isSettled = true;
+        peak[i] = both[1];
     }
 
     /// <summary>Records the paths on which liquidations are stopped or cannot pay in a tick.</summary>

@@ -438,7 +438,7 @@ internal sealed class MultiAssetLoans : LoanMarket
         if (_mispriced is not null)
         {
             var loss = _mispriced.Count(tick, waterfall.BadDebt[i] + shortfall + openInventoryLoss, i);
-            waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], loss);
+            FreeCredit.Raise(waterfall.PeakBadDebt, loss, i);
         }
 
         AssetReserves.Publish(i);

@@ -267,7 +267,7 @@ public sealed class ClearingHouse : Part
         {
             var waterfall = LossAllocation.Waterfall;
             var peak = _falseGains.Count(tick, Condition.IsOperating[i], waterfall.BadDebt[i] + openLoss, i);
-            waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], peak);
+            FreeCredit.Raise(waterfall.PeakBadDebt, peak, i);
         }
 
         var prices = tick.IsLast ? CloseBooks(i) : Accounts.MarketPrices;

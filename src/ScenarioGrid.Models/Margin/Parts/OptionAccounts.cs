@@ -279,7 +279,7 @@ public sealed class OptionAccounts(OptionAccountParameters p, OptionTraders trad
         }
 
         var peak = gap.Count(FreeCredit, tick, Vec.Min(gains, cash), loss, i);
-        Waterfall.PeakBadDebt[i] = Vec.Max(Waterfall.PeakBadDebt[i], peak);
+        FreeCredit.Raise(Waterfall.PeakBadDebt, peak, i);
     }
 
     /// <summary>Publishes what each party would have lost if no recovery had erased any bad debt.</summary>

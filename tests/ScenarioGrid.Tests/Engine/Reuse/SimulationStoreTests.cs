@@ -136,11 +136,13 @@ public sealed class SimulationStoreTests : IDisposable
     [Fact]
     public void Each_named_case_is_served_by_the_run_that_has_simulated_it()
     {
-        static Campaign Create(string cases) => TestCampaigns.Parse(Text.Replace("sweep:", $$"""
+        var scenario = Text[..Text.IndexOf("sweep:", StringComparison.Ordinal)];
+        Campaign Create(string cases) => TestCampaigns.Parse(scenario + $$"""
                 - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %}
               cases: { {{cases}} }
-            sweep:
-            """, StringComparison.Ordinal));
+            uncertainties: {eth.spot: [1100 USD]}
+            limits: [eth.price.p50 in fall > 90 USD]
+            """);
         StoreRig.Sweep(Create("theft: [keys], fall: [crash]"), _rig.Open());
         var added = Create("both: [keys, crash], theft: [keys], fall: [crash]");
         var reordered = Create("fall: [crash], both: [keys, crash]");
