@@ -58,7 +58,10 @@ public static class CampaignRunner
         var results = await sweep.RunAsync(cancellationToken).ConfigureAwait(false);
         var parallel = new ParallelOptions { MaxDegreeOfParallelism = workers, CancellationToken = cancellationToken };
         var decision = SweepDecision.Create(campaign, results);
-        var cases = new LocalCaseRunner(campaign, parallel) { Rate = sweep.Rate, Store = SimulationStore.CreateInMemory() };
+        var cases = new LocalCaseRunner(campaign, parallel)
+        {
+            Rate = sweep.Rate, Store = SimulationStore.CreateInMemory(),
+        };
         var evidence = decision.GatherEvidence(cases, cell => results[cell], forReport: false, cancellationToken);
         return new CampaignResult(decision, evidence, CellResult.Hash(results), swept: results);
     }

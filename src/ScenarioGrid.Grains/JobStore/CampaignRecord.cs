@@ -152,7 +152,7 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>The memory for the values of paths. Further ranges are lost with their coordinator.</summary>
     private const long MaxValueBytes = 64 << 20;
 
-    /// <summary>The number of cells above which repeating the paths of a few costs less than keeping all.</summary>
+    /// <summary>The most cells for whose ranges of paths the store reserves room.</summary>
     private const int MaxCellsWithPaths = 256;
 
     /// <summary>The assumed number of cases with all measures that are divided.</summary>

@@ -140,6 +140,7 @@ public sealed class SimulationStoreTests : IDisposable
         Campaign Create(string cases) => TestCampaigns.Parse(scenario + $$"""
                 - {name: crash, at: 1h, shock: price-jump, market: eth, size: -30 %}
               cases: { {{cases}} }
+            sweep: {bridge.bucketCapacity: [6M USD]}
             uncertainties: {eth.spot: [1100 USD]}
             limits: [eth.price.p50 in fall > 90 USD]
             """);

@@ -13,7 +13,7 @@ public sealed class SweptPeakTests
     public static TheoryData<string> Examples { get; } = [.. ExampleFiles.Paths.Keys.Order(StringComparer.Ordinal)];
 
     [Theory]
-    [InlineData("heartbeat: 10m, deviation: 0.5 %", "-5 %", false)]
+    [InlineData("heartbeat: 10m, deviation: 0.5 %", "-0.1 %", false)]
     [InlineData("heartbeat: 24h, deviation: 90 %", "-70 %", true)]
     public void The_sweep_serves_the_peaks_of_a_proposal(string feed, string fall, bool hasFreeCredit)
     {
@@ -26,15 +26,15 @@ public sealed class SweptPeakTests
               tick: 10m
               stressTick: 10m
               instances:
-                eth: {kind: gbm-market}
+                eth: {kind: gbm-market, volatility: 10 %/yr}
                 feed: {kind: push-feed, market: eth, {{feed}}}
                 pool: {kind: constant-product-venue, market: eth, liquidity: 400M USD}
-                vaults: {kind: cdp-lending, oracle: feed, router: pool, debt: 60M USD}
+                perps: {kind: perpetual-margin, oracle: feed, router: pool, openInterest: 20M USD}
               stress:
                 - {at: 30m, shock: price-jump, market: eth, size: {{fall}}}
             current: {pool.fee: 30 bps}
             presets: {proposal: {pool.fee: 10 bps} }
-            limits: [vaults.badDebt.p50 < 1B USD]
+            limits: [perps.badDebt.p50 < 1B USD]
             """);
         var cell = campaign.Proposal!.Value;
         var peaks = CreatePeakRequest(campaign, cell);
