@@ -69,6 +69,9 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <summary>True to measure each limited loss that can shrink at its peak.</summary>
     public bool MeasuresPeaks { get; init; }
 
+    /// <summary>True if the peaks of this case will probably be requested next. It changes no result.</summary>
+    public bool PrecedesPeaks { get; init; }
+
     /// <summary>True to leave free credit out of those peaks.</summary>
     public bool OmitsFreeCredit { get; init; }
 
@@ -96,10 +99,10 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     public SequentialTest? Retest { get; init; }
 
     /// <summary>
-    /// The cell of the sweep whose case this request continues, or null. An <see cref="AppendingRunner"/> then
-    /// simulates only the paths that it does not have yet.
+    /// The number of first paths that have been simulated before, and that a store therefore probably has. It affects
+    /// only the division of the case among workers.
     /// </summary>
-    public long? ContinuedCell { get; init; }
+    public int KnownPaths { get; init; }
 
     /// <summary>
     /// The number of the first path to simulate, or null for statistics. The result has only
@@ -120,7 +123,7 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <param name="first">The number of the first path.</param>
     /// <param name="end">The number after the last path.</param>
     internal CaseRequest ForValues(int first, int end) =>
-        this with { ValuesFrom = first, Paths = end, Retest = null, ContinuedCell = null, KeepsPathValues = false };
+        this with { ValuesFrom = first, Paths = end, Retest = null, KnownPaths = 0, KeepsPathValues = false };
 
     /// <summary>Reads the output of <see cref="ToJson"/>.</summary>
     public static CaseRequest FromJson(string json) => JsonSerializer.Deserialize<CaseRequest>(json, Format)!;

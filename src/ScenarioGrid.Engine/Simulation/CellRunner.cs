@@ -32,7 +32,7 @@ public sealed class CellRunner
     private static readonly TimeSpan MaxTimeSliceDuration = TimeSpan.FromSeconds(0.5);
 
     private readonly ScenarioPlan _plan;
-    private readonly IPathValueCache? _pathCache;
+    private readonly IPathSink? _sink;
     private readonly Instance[] _instances;
     private readonly Queue<long> _cells;
     private readonly double[][] _values;
@@ -43,16 +43,18 @@ public sealed class CellRunner
     private StoredBlock? _requested;
     private int _blockIndex;
 
+    /// <summary>True once a case had to be repeated without free credit, as its siblings would probably be.</summary>
+    private bool _avoidsCredit;
+
     /// <summary>Creates a runner for the given cells.</summary>
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="instances">The instances of the campaign, in tick order.</param>
     /// <param name="cells">The numbers of the cells to run.</param>
-    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
-    public CellRunner(
-        ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathValueCache? pathCache = null)
+    /// <param name="sink">Receives the values of the paths. May be null.</param>
+    public CellRunner(ScenarioPlan plan, Instance[] instances, IEnumerable<long> cells, IPathSink? sink = null)
     {
         _plan = plan;
-        _pathCache = pathCache;
+        _sink = sink;
         _instances = instances;
         _cells = new Queue<long>(cells);
         var columns = plan.Block is null ? plan.Campaign.Measures.Count : 0;
@@ -66,6 +68,9 @@ public sealed class CellRunner
         get;
         init => field = SweepReuse.IsWorthStoring(_plan) ? value : SimulationStore.None;
     } = SimulationStore.None;
+
+    /// <summary>True to leave out every cell that needs a path which is not stored. It then has no result.</summary>
+    internal bool SkipsUnstored { get; init; }
 
     /// <summary>The cell being run, or -1.</summary>
     public long Cell { get; private set; } = -1;
@@ -90,14 +95,14 @@ public sealed class CellRunner
     /// <summary>Runs cells on the calling thread and returns their results in the same order.</summary>
     /// <param name="plan">The campaign's plan.</param>
     /// <param name="cells">The numbers of the cells to run, or null for all cells.</param>
-    /// <param name="pathCache">The cache of per-path values, or null for no caching.</param>
+    /// <param name="sink">Receives the values of the paths. May be null.</param>
     /// <param name="cancellationToken">Cancels the run between time slices.</param>
     public static IReadOnlyList<CellResult> Run(
-        ScenarioPlan plan, IEnumerable<long>? cells = null, IPathValueCache? pathCache = null,
+        ScenarioPlan plan, IEnumerable<long>? cells = null, IPathSink? sink = null,
         CancellationToken cancellationToken = default)
     {
         cells ??= Enumerable.Range(0, checked((int)plan.Cells.Count)).Select(cell => (long)cell);
-        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells, pathCache);
+        var runner = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), cells, sink);
         return runner.RunToEnd(cancellationToken);
     }
 
@@ -140,12 +145,16 @@ public sealed class CellRunner
             {
                 pathTicks -= _plan.Block is { } request ? AdvanceRequest(request, pathTicks) : AdvanceBlock(pathTicks);
             }
+            catch (Exception exception) when (_case is { TriesCredit: true } && IsFault(exception))
+            {
+                OmitCredit();
+            }
             catch (ScenarioFaultException fault)
             {
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
                 HandleFault(_plan.Block is null ? Locate(fault).Message : fault.Message);
             }
-            catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
+            catch (Exception exception) when (IsFault(exception))
             {
                 // An exception in a component would recur on a retry, so it fails the cell like any other fault.
                 pathTicks -= (long)_plan.BlockPaths * _plan.Campaign.Ticks;
@@ -153,6 +162,9 @@ public sealed class CellRunner
             }
         }
     }
+
+    private static bool IsFault(Exception exception) =>
+        exception is not (OutOfMemoryException or WorkCancelledException);
 
     private long AdvanceRequest(BlockRequest request, long pathTicks)
     {
@@ -177,12 +189,26 @@ public sealed class CellRunner
         if (Cell < 0)
         {
             Cell = _cells.Dequeue();
-            _stressCases = new StressCaseSequence(_plan, Cell, _values, _pathCache);
+            _stressCases = new StressCaseSequence(_plan, Cell, _values, _sink);
+        }
+
+        if (_case is null)
+        {
+            _case = new CaseValues(_plan, _stressCases!, _values, Store);
+            if (SkipsUnstored && _stressCases!.PathsDone < _stressCases.Paths)
+            {
+                LeaveCell();
+                return 1;
+            }
+
+            if (Cell == _plan.CheckedCell && !_avoidsCredit)
+            {
+                _case.TryCredit();
+            }
         }
 
         if (_block is null)
         {
-            _case = new CaseValues(_plan, _stressCases!, _values, Store);
             _blockIndex = _stressCases!.FirstBlock - 1;
             NextBlock();
             if (_block is null)
@@ -210,8 +236,16 @@ public sealed class CellRunner
         var next = _blockIndex + 1;
         if (next == _stressCases!.Blocks)
         {
-            _case!.Complete();
-            EndCase(_stressCases.Advance());
+            if (_case!.TryComplete())
+            {
+                _case = null;
+                EndCase(_stressCases.Advance());
+            }
+            else
+            {
+                OmitCredit();
+            }
+
             return;
         }
 
@@ -233,12 +267,21 @@ public sealed class CellRunner
         }
     }
 
+    /// <summary>Begins the current case again without free credit.</summary>
+    private void OmitCredit()
+    {
+        _case!.OmitCredit();
+        _avoidsCredit = true;
+        _block = null;
+    }
+
     private void EndCase(bool hasMore)
     {
         if (hasMore)
         {
             // The next case may have different parameters, so the instances must be bound again.
             _block = null;
+            _case = null;
         }
         else
         {
@@ -263,6 +306,11 @@ public sealed class CellRunner
     {
         _results.Add(result);
         FinishedPathTicks = PathTicks;
+        LeaveCell();
+    }
+
+    private void LeaveCell()
+    {
         Cell = -1;
         _block = null;
         _case = null;
@@ -291,7 +339,7 @@ public sealed class CellRunner
         {
             return located;
         }
-        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
+        catch (Exception exception) when (IsFault(exception))
         {
             return fault;
         }
