@@ -477,7 +477,7 @@ public sealed class PoolPerpetuals(PoolPerpetuals.Parameters p) : Component, IPo
         var room = Vec.Max(OpenInterestLimit[i] - ArbitragePosition[i], 0);
         var gains = Vec.Where(gap.IsFalse, Vec.Clamp(room * (gap.Lasting - 2 * p.TradeFee), 0, Pool[i]));
         var loss = gap.Count(FreeCredit, tick, gains, BadDebt[i], i);
-        PeakBadDebt[i] = Vec.Max(PeakBadDebt[i], loss);
+        FreeCredit.Raise(PeakBadDebt, loss, i);
         ProviderLoss[i] = Vec.Min(ProviderLoss[i] + (loss - BadDebt[i]) / _initialEquity, 1);
     }
 

@@ -657,7 +657,7 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var price = (Oracle: OraclePrice[i], Market: MarketPrice(i));
         var lendable = Vec.Min(Caps.Lendable[i], Caps.SupplyRoom[i] * price.Oracle * BorrowLimit[i]);
         var loss = FreeCredit.CountLoans(tick, price, (BorrowLimit[i], lendable), waterfall.BadDebt[i] + openLoss, i);
-        waterfall.PeakBadDebt[i] = Vec.Max(waterfall.PeakBadDebt[i], loss);
+        FreeCredit.Raise(waterfall.PeakBadDebt, loss, i);
 
         var isUnprofitable = MispricedLoans.IsUnprofitable(price.Oracle / price.Market, _rules.PenaltyPerDebt);
         FreeCredit.RecordStuck(tick, isUnprofitable | !(IsOpen(i) & Liquidators.Sales.IsUp[i]), i);
