@@ -13,17 +13,23 @@ public sealed class SimulationStore
     /// <summary>The size of the values that a run keeps in its own folder.</summary>
     private const long RunBytes = 256L << 20;
 
-    private readonly ValueFolder[] _folders;
+    private readonly IRecordStore[] _folders;
 
     /// <summary>Creates a store in a folder that exists, and that only the present user can read and write.</summary>
     /// <param name="folder">The folder.</param>
     /// <param name="maxBytes">The size beyond which the values that were used longest ago are deleted.</param>
     public SimulationStore(string folder, long maxBytes = DefaultBytes)
-        : this([new ValueFolder(folder, maxBytes)], shared: null)
+        : this(new ValueFolder(folder, maxBytes))
     {
     }
 
-    private SimulationStore(ValueFolder[] folders, SimulationStore? shared)
+    /// <summary>Creates a store whose records are kept elsewhere.</summary>
+    public SimulationStore(IRecordStore records)
+        : this([records], shared: null)
+    {
+    }
+
+    private SimulationStore(IRecordStore[] folders, SimulationStore? shared)
     {
         _folders = folders;
         Shared = shared ?? this;
@@ -70,7 +76,7 @@ public sealed class SimulationStore
     /// <summary>Adds the numbers that a calculation has given, unless they are too many for one record.</summary>
     internal void Add(SimulationKey key, double[] numbers)
     {
-        if (numbers.Length <= ValueRecord.GetMaxPaths(columns: 1))
+        if (numbers.Length <= GetMaxPaths(columns: 1))
         {
             Add(key, firstPath: 0, ids: [0], [numbers]);
         }
@@ -110,7 +116,7 @@ public sealed class SimulationStore
     /// <inheritdoc cref="ValueRecord.Write"/>
     internal void Add(SimulationKey key, int firstPath, ulong[] ids, Memory<double>[] columns)
     {
-        var maxPaths = ValueRecord.GetMaxPaths(ids.Length);
+        var maxPaths = GetMaxPaths(ids.Length);
         for (var done = 0; maxPaths > 0 && done < columns[0].Length; done += maxPaths)
         {
             var paths = done..Math.Min(done + maxPaths, columns[0].Length);
@@ -120,14 +126,17 @@ public sealed class SimulationStore
         }
     }
 
+    private int GetMaxPaths(int columns) =>
+        IsEmpty ? 0 : ValueRecord.GetMaxPaths(columns, _folders.Min(folder => folder.MaxRecordBytes));
+
     /// <summary>Reads the selected records of a simulation one by one, those with the most paths first.</summary>
     private IEnumerable<IntactRecord> ReadIntact(SimulationKey key, Func<RecordHeader, bool> isSelected)
     {
-        var records = _folders.SelectMany(folder => folder.List(key), (folder, record) => (folder, record))
-            .Where(entry => isSelected(entry.record.Header)).OrderByDescending(entry => entry.record.Header.EndPath);
-        foreach (var (folder, record) in records)
+        var records = _folders.SelectMany(folder => folder.List(key))
+            .Where(record => isSelected(record.Header)).OrderByDescending(record => record.Header.EndPath);
+        foreach (var record in records)
         {
-            if (folder.Read(key, record) is { } words && ValueRecord.FindColumns(words, record.Header) is { } columns)
+            if (record.Read() is { } words && ValueRecord.FindColumns(words, record.Header) is { } columns)
             {
                 yield return new IntactRecord(record.Header, words, columns);
             }

@@ -14,7 +14,7 @@ internal sealed record StoredRecord(string File, long Offset, RecordHeader Heade
 /// </remarks>
 /// <param name="path">The folder. Its other files are left alone.</param>
 /// <param name="maxBytes">The total size of the files.</param>
-internal sealed class ValueFolder(string path, long maxBytes)
+internal sealed class ValueFolder(string path, long maxBytes) : IRecordStore
 {
     private const string Extension = ".values";
     private const int MaxFiles = 2048;
@@ -34,20 +34,21 @@ internal sealed class ValueFolder(string path, long maxBytes)
     private readonly Lock _lock = new();
     private readonly Dictionary<ulong, SystemFiles> _systems = [];
 
+    public int MaxRecordBytes => ValueRecord.MaxBytes / 2;
+
     /// <summary>Deletes the records in a folder.</summary>
     public static void Clear(string folder) => new ValueFolder(folder, maxBytes: 0).MakeRoom(bytes: 0);
 
-    /// <summary>Returns the records of a simulation. They may be damaged or gone.</summary>
-    public StoredRecord[] List(SimulationKey key)
+    public IEnumerable<ListedRecord> List(SimulationKey key)
     {
         lock (_lock)
         {
-            return [.. Open(key.System).Records.GetValueOrDefault(key.Case) ?? []];
+            var records = Open(key.System).Records.GetValueOrDefault(key.Case) ?? [];
+            return records.ConvertAll(record => new ListedRecord(record.Header, () => Read(key, record)));
         }
     }
 
-    /// <summary>Returns the words of a record without checking them, or null if they cannot be read.</summary>
-    public ulong[]? Read(SimulationKey key, StoredRecord record)
+    private ulong[]? Read(SimulationKey key, StoredRecord record)
     {
         try
         {
@@ -70,7 +71,6 @@ internal sealed class ValueFolder(string path, long maxBytes)
         }
     }
 
-    /// <summary>Appends a record, if there is room for it.</summary>
     public void Add(SimulationKey key, ulong[] words)
     {
         lock (_lock)
@@ -125,7 +125,7 @@ internal sealed class ValueFolder(string path, long maxBytes)
 
     private void Append(SystemFiles system, ulong[] words)
     {
-        var header = ValueRecord.ReadHeader(words);
+        var header = RecordHeader.Read(words);
         if (header.Bytes > maxBytes)
         {
             return;

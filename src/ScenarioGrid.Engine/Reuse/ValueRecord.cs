@@ -10,7 +10,7 @@ namespace ScenarioGrid.Engine.Reuse;
 /// <param name="Columns">The number of columns.</param>
 /// <param name="Bytes">The length of the whole record.</param>
 [StructLayout(LayoutKind.Sequential, Size = Size)]
-internal readonly record struct RecordHeader(UInt128 Case, int FirstPath, int Paths, int Columns, int Bytes)
+public readonly record struct RecordHeader(UInt128 Case, int FirstPath, int Paths, int Columns, int Bytes)
 {
     public const int Size = 32;
 
@@ -19,6 +19,10 @@ internal readonly record struct RecordHeader(UInt128 Case, int FirstPath, int Pa
         && Bytes is > Size and <= ValueRecord.MaxBytes && Bytes % sizeof(long) == 0;
 
     public int EndPath => FirstPath + Paths;
+
+    /// <summary>Returns the header of a record.</summary>
+    public static RecordHeader Read(ulong[] words) =>
+        MemoryMarshal.Read<RecordHeader>(MemoryMarshal.AsBytes(words.AsSpan()));
 }
 
 /// <summary>The form in which simulated values are stored.</summary>
@@ -34,8 +38,8 @@ internal static class ValueRecord
     private const int ColumnHeaderWords = 2;
 
     /// <summary>Returns the most paths that one record should have. It is 0 if there are too many columns.</summary>
-    public static int GetMaxPaths(int columns) =>
-        Math.Max(0, MaxBytes / 2 / sizeof(double) / columns - ColumnHeaderWords);
+    public static int GetMaxPaths(int columns, int maxBytes) =>
+        Math.Max(0, maxBytes / sizeof(double) / columns - ColumnHeaderWords);
 
     /// <summary>Returns a record.</summary>
     /// <param name="key">The simulation.</param>
@@ -61,14 +65,11 @@ internal static class ValueRecord
         return words;
     }
 
-    /// <summary>Returns the header of a record.</summary>
-    public static RecordHeader ReadHeader(ulong[] words) =>
-        MemoryMarshal.Read<RecordHeader>(MemoryMarshal.AsBytes(words.AsSpan()));
-
     /// <summary>Returns the place of each column's values by its id, or null if the record is damaged.</summary>
     public static Dictionary<ulong, Range>? FindColumns(ulong[] words, RecordHeader expected)
     {
-        if (ReadHeader(words) != expected || words[^1] != ComputeChecksum(words.AsSpan(..^1)))
+        if (words.Length <= HeaderWords || RecordHeader.Read(words) != expected
+            || words[^1] != ComputeChecksum(words.AsSpan(..^1)))
         {
             return null;
         }

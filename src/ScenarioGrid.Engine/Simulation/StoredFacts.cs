@@ -25,7 +25,7 @@ internal sealed class StoredFacts(
     /// <param name="compute">Computes the number from the plan of the case's <see cref="SimulationInput"/>.</param>
     public double GetOrAdd(object question, Func<double> compute)
     {
-        if (key?.Add(question) is not { } own)
+        if (key?.AddFact(question) is not { } own)
         {
             return compute();
         }
