@@ -90,6 +90,7 @@ internal static class SiloHost
         builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options, features)
             .AddScenarioGrid(catalog, settings.Workers, settings.TimeSliceTimeout)
             .AddDurableCampaigns()
+            .AddValueReuse(settings.Reuse)
             .AddMonitoring(settings.Monitoring with { ClusterRetention = history }));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
             s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));

@@ -22,10 +22,17 @@ internal sealed class ClusterProgress(Terminal terminal)
     public void Show(CampaignStatus status, SiloSummary[]? silos)
     {
         var now = _clock.Elapsed;
+        var isFirst = _samples.Count == 0;
         _samples.Enqueue(new Sample(now, status.Done));
         while (_samples.Count > 2 && now - _samples.Peek().At > RateWindow)
         {
             _samples.Dequeue();
+        }
+
+        if (isFirst && status is { HasEnded: false, StoredCells: > 0 })
+        {
+            terminal.WriteMessage(Invariant(
+                $"{status.Campaign}: {status.StoredCells} of {status.Cells} configurations were simulated before"));
         }
 
         ReportProblem(status);
@@ -70,13 +77,14 @@ internal sealed class ClusterProgress(Terminal terminal)
             : "";
         var hash = FormatHash(status.ResultHash);
         var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
+        var stored = status.StoredCells > 0 ? Invariant($", {status.StoredCells} simulated before") : "";
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } text } ? $": {text}" : "";
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var open = status.Open > 0 ? Invariant($", {status.Open} open") : "";
         return Invariant($"{status.Campaign} {FormatState(status.State)}{duration}: ")
             + Invariant($"{status.Done}/{status.Cells} configurations, ")
-            + Invariant($"{status.Failed} failed{disputed}{passing}{open}{repeated}{hash}{reason}")
+            + Invariant($"{status.Failed} failed{disputed}{passing}{open}{stored}{repeated}{hash}{reason}")
             + $"; status: {status.Status.ToCode()}";
     }
 

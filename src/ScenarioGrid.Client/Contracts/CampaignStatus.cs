@@ -76,6 +76,9 @@ public sealed record CampaignStatus(
     /// <summary>Number of path-ticks computed for accepted results and running tasks, in all phases.</summary>
     public long PathTicks => GetPhases().Sum(phase => phase.PathTicks) + (Tasks?.UnfinishedPathTicks ?? 0);
 
+    /// <summary>Number of cells of which the cluster had simulated paths when the campaign was accepted.</summary>
+    public long StoredCells => Counts.GetValueOrDefault(CounterNames.StoredCells);
+
     /// <summary>Number of cells computed more than once because a worker was slow or was lost.</summary>
     public long Repeated => Counts.GetValueOrDefault(CounterNames.Repeated);
 

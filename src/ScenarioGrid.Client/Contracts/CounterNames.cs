@@ -28,6 +28,9 @@ public static class CounterNames
     /// <summary>Bytes of the stored values of paths.</summary>
     public const string ValueBytes = "valueBytes";
 
+    /// <summary>Cells of which the cluster had simulated paths when the campaign was accepted.</summary>
+    public const string StoredCells = "storedCells";
+
     /// <summary>Cells that were computed as ranges of paths.</summary>
     public const string DividedCells = "dividedCells";
 

@@ -18,6 +18,10 @@ internal sealed record Assignment(
     [Id(4)]
     public bool IsVerification { get; init; }
 
+    /// <summary>The faulty silos, whose stored values must not be used, or null if there are none.</summary>
+    [Id(9)]
+    public string[]? FaultySilos { get; init; }
+
     /// <summary>True if the silo that held these tasks before had stopped responding.</summary>
     [Id(5)]
     public bool IsTakeover { get; init; }

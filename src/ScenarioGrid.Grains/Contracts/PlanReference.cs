@@ -8,4 +8,13 @@ namespace ScenarioGrid.Grains.Contracts;
 [Alias("ScenarioGrid.PlanReference")]
 [Immutable]
 internal sealed record PlanReference(
-    [property: Id(0)] string Campaign, [property: Id(1)] string ContentHash, [property: Id(2)] string? Case = null);
+    [property: Id(0)] string Campaign, [property: Id(1)] string ContentHash, [property: Id(2)] string? Case = null)
+{
+    /// <summary>The owner of the campaign, whose stored values it may use.</summary>
+    [Id(3)]
+    public string? Owner { get; init; }
+
+    /// <summary>A name that differs between campaigns that have had the same id and content.</summary>
+    [Id(4)]
+    public string? Incarnation { get; init; }
+}

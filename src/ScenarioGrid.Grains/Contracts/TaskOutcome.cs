@@ -26,7 +26,7 @@ internal sealed record TaskOutcome(
     [Id(6)]
     public string? Failure { get; init; }
 
-    /// <summary>The other silos whose partitions or ranges entered the result without verification, or null.</summary>
+    /// <summary>The silos whose partitions, ranges or stored values entered the result unverified, or null.</summary>
     [Id(7)]
     public string[]? Contributors { get; init; }
 

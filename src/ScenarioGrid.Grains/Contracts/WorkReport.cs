@@ -15,6 +15,10 @@ internal sealed record WorkReport([property: Id(0)] byte[][] Results, [property:
     [Id(2)]
     public IReadOnlyDictionary<long, string[]>? PartitionHosts { get; init; }
 
+    /// <summary>The sources of the stored values that the assignment has used so far, or null.</summary>
+    [Id(6)]
+    public string[]? ValueSources { get; init; }
+
     /// <summary>The path-ticks of the cell in progress, including those of earlier reports.</summary>
     [Id(3)]
     public long UnfinishedPathTicks { get; init; }

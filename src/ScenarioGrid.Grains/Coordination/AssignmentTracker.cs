@@ -114,6 +114,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
 
         var campaign = writer.Campaign;
         var dividesCells = offers.Count > 0 && DividedCells.AreAllowed(campaign.Cells, Workers);
+        string[]? faultySilos = ledger.FaultySilos.Count > 0 ? [.. ledger.FaultySilos] : null;
         var granted = new Assignment[offers.Count];
         foreach (var (position, offer) in offers.Index())
         {
@@ -136,7 +137,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
                 MustSave = true;
             }
 
-            granted[position] = assignment with { Case = shard.Case?.Request };
+            granted[position] = assignment with { Case = shard.Case?.Request, FaultySilos = faultySilos };
         }
 
         var hedges = offers.Count(offer => offer.Overdue is not null);
@@ -176,7 +177,12 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             else if (outcome.Failure is null)
             {
                 ledger.Commit(name, outcome);
-                silo.GetDurations(shard).Add(outcome.Seconds / (shard.Case?.Paths ?? 1));
+
+                // The deadline of a case that must be simulated cannot come from those that were only looked up.
+                if (!shard.IsCase || outcome is not { PathTicks: 0, Contributors: not null })
+                {
+                    silo.GetDurations(shard).Add(outcome.Seconds / (shard.Case?.Paths ?? 1));
+                }
             }
             else if (active is not null)
             {

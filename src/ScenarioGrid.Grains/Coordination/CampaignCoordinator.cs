@@ -165,7 +165,10 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     /// <summary>Runs the campaign to its end. Returns false if another silo should coordinate it.</summary>
     private async Task<bool> ScheduleAsync(CancellationToken stop)
     {
-        _ledger = new ResultLedger(_writer, services.Store, services.Log) { StoresRanges = storage is not null };
+        _ledger = new ResultLedger(_writer, services.Store, services.Log)
+        {
+            StoresRanges = storage is not null, SharesValues = services.Values is not null,
+        };
         _tracker = new AssignmentTracker(_ledger, _writer, services);
         _selector = new TaskSelector(_ledger, _tracker, _writer.Campaign, services);
         _cases = new CaseQueue(_ledger, _wake);

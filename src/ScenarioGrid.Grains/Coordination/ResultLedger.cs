@@ -40,6 +40,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>False if no other coordinator can take over, so that storing the values of ranges is useless.</summary>
     public bool StoresRanges { get; init; } = true;
 
+    /// <summary>True if the silos keep simulated values for one another.</summary>
+    public bool SharesValues { get; init; }
+
     /// <summary>The cells and cases that are divided.</summary>
     public StoredDivision Division { get; } = new(writer, store);
 
@@ -58,7 +61,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>The shards that have changed since the last write.</summary>
     public IEnumerable<OpenShard> ChangedShards => _unwritten.Keys;
 
-    /// <summary>The silos that were found to return wrong results.</summary>
+    /// <summary>The silos that were found to return wrong results, and the stored values that are in doubt.</summary>
     public IReadOnlySet<string> FaultySilos => _faultySilos;
 
     /// <summary>A number that increases whenever an accepted result may have proved wrong.</summary>
@@ -202,6 +205,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             writer.Log(problem);
             GridMeter.Conflicts.Add(1);
             log.LogCritical("{Problem} in {Campaign}", problem, _id);
+            DistrustValues([author, storedAuthor ?? ""]);
         }
 
         switch (commit)
@@ -303,6 +307,19 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             {
                 _open.RemoveAt(position);
             }
+        }
+    }
+
+    /// <summary>Discards the stored values of all silos in a conflict, and with them every result that has used any.
+    /// </summary>
+    /// <remarks>The conflict may never be settled, and a result from stored values cannot blame a silo.</remarks>
+    private void DistrustValues(string[] authors)
+    {
+        var names = SharesValues ? authors.SelectMany(ResultAuthor.NameAllValues) : [];
+        foreach (var name in names.Where(_faultySilos.Add))
+        {
+            Revision++;
+            writer.Add(new StoreEffect.Include(StoreKeys.FaultySilos, name));
         }
     }
 

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Reuse;
 
 namespace ScenarioGrid.Grains.Execution;
 
@@ -15,11 +16,14 @@ namespace ScenarioGrid.Grains.Execution;
 internal sealed class ScenarioGrain(
     PlanCache plans, ComputePool compute, DivisionPolicy division, PartitionServices services,
     IPathValueCache? pathValues = null,
-    SimulationStore? store = null) : Grain, IScenarioGrain
+    SimulationStore? store = null, ClusterValues? cluster = null) : Grain, IScenarioGrain
 {
     private Assignment? _assignment;
     private PlanReference? _reference;
     private ScenarioPlan _plan = null!;
+
+    /// <summary>The assignment's use of the cluster's values, or null.</summary>
+    private ValueSession? _values;
 
     /// <summary>The simulated instances. They are kept between assignments, so that their memory is reused.</summary>
     private Instance[]? _instances;
@@ -32,7 +36,10 @@ internal sealed class ScenarioGrain(
     {
         _partitioned?.End();
         DropRunner();
-        if (reference != _reference)
+        _values = assignment.IsVerification ? null : cluster?.Open(reference, assignment.FaultySilos ?? []);
+
+        // The plan of a case may have a stored time grid, which another assignment must not inherit.
+        if (reference != _reference || reference.Case is not null)
         {
             _plan = await plans.GetAsync(reference, SelectStore(reference, assignment));
             _reference = reference;
@@ -71,6 +78,7 @@ internal sealed class ScenarioGrain(
         var runner = _runner ??= CreateRunner(assignment);
         var before = runner.PathTicks;
         var seconds = await RunTimeSliceAsync(runner);
+        var sources = _values?.EndTimeSlice();
         var pathTicks = runner.PathTicks - before;
         if (assignment.MayBeDivided && before == 0 && !runner.IsDone && division.IsExpensive(_plan, seconds, pathTicks))
         {
@@ -82,6 +90,7 @@ internal sealed class ScenarioGrain(
         var results = runner.TakeResults();
         return new WorkReport([.. results.Select(result => result.ToBytes())], pathTicks)
         {
+            ValueSources = sources,
             UnfinishedPathTicks = runner.PathTicks - runner.FinishedPathTicks,
             SweptPaths = _paths is null ? null : results.ToDictionary(result => result.Cell, _paths.Take),
         };
@@ -98,9 +107,14 @@ internal sealed class ScenarioGrain(
         return new CellRunner(_plan, _instances, assignment.Cells, pathCache) { Store = own };
     }
 
-    /// <summary>Returns the store of a silo on the user's own machine. A verification always simulates.</summary>
+    /// <summary>Returns the store of the cluster, or of the user's own machine. A verification always simulates.</summary>
     private SimulationStore SelectStore(PlanReference reference, Assignment assignment)
     {
+        if (_values is not null)
+        {
+            return new SimulationStore(_values);
+        }
+
         var own = store is null || assignment.IsVerification ? SimulationStore.None : store;
         return reference.Case is null ? own.Shared : own;
     }
@@ -132,6 +146,7 @@ internal sealed class ScenarioGrain(
 
     private void DropRunner()
     {
+        _values = null;
         _runner = null;
         _paths = null;
     }

@@ -9,6 +9,7 @@ using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Reuse;
 using ScenarioGrid.Grains.Scheduling;
 using ScenarioGrid.Runs;
 
@@ -21,7 +22,8 @@ namespace ScenarioGrid.Grains.Gateway;
 internal sealed class CampaignService(
     IJobStore store, CampaignRepository campaigns, PlanCache plans, ClusterView cluster, Dispatcher dispatcher,
     LocalSilo host, StoreMonitor monitor, SpaceReclaimer space, ILogger<CampaignService> log,
-    RequestQueue? queue = null, RecordStore? records = null, LostSilos? lost = null) : ICampaignService
+    RequestQueue? queue = null, RecordStore? records = null, LostSilos? lost = null, ClusterValues? values = null)
+    : ICampaignService
 {
     /// <summary>Maximum number of campaigns in a list. The newest are returned.</summary>
     public const int MaxListedCampaigns = 1000;
@@ -271,9 +273,12 @@ internal sealed class CampaignService(
             long[]? firstCells = submission.FollowUp is null
                 ? [.. plan.Campaign.FirstCells.Union(plan.Cells.ListScouts())]
                 : null;
+            var stored = values is null || submission.IsPartitioned
+                ? 0
+                : await values.CountStoredAsync(plan, caller.Name);
             response = await StoreAsync(() => campaigns.AcceptAsync(
                 submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
-                contentHash, layout, firstCells, caller.IsMonitor, columns));
+                contentHash, layout, firstCells, caller.IsMonitor, columns, stored));
             if (response.IsNew)
             {
                 plans.Add(response.Campaign, contentHash, submission, plan);

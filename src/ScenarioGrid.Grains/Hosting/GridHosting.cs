@@ -14,7 +14,9 @@ using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.Gateway;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
+using ScenarioGrid.Grains.Reuse;
 using ScenarioGrid.Grains.Scheduling;
+using ScenarioGrid.Grains.Settings;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Runs;
 
@@ -97,6 +99,14 @@ public static class GridHosting
         silo.Services.AddSingleton(services => new CampaignStorage(services.GetRequiredService<IGrainStorage>()));
         silo.Services.AddSingleton<IGrainDirectoryResolver, CampaignDirectoryResolver>();
         silo.Services.AddHostedService<StrandedCampaigns>();
+        return silo;
+    }
+
+    /// <summary>Lets the silos of a cluster keep the values that they have simulated, and serve them to one another.
+    /// </summary>
+    public static ISiloBuilder AddValueReuse(this ISiloBuilder silo, ReuseOptions options)
+    {
+        silo.Services.AddSingleton(options).AddSingleton<ValueMemory>().AddSingleton<ClusterValues>();
         return silo;
     }
 

@@ -43,11 +43,12 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// <param name="firstCells">The cells to compute before all others.</param>
     /// <param name="isOfMonitor">True if a monitor submits the campaign.</param>
     /// <param name="columns">The output of <see cref="RecordStore.Begin"/>, or null to store no record.</param>
+    /// <param name="storedCells">See <see cref="CounterNames.StoredCells"/>.</param>
     /// <exception cref="GridException">CONFLICT, BUSY.</exception>
     public async Task<SubmitResponse> AcceptAsync(
         CampaignSubmission submission, string name, long cells, string owner, string engine, CellSize size = default,
         string? content = null, string? layout = null, long[]? firstCells = null, bool isOfMonitor = false,
-        byte[]? columns = null)
+        byte[]? columns = null, int storedCells = 0)
     {
         content ??= ComputeContentHash(submission, owner, engine);
         for (var tries = 0; tries < MaxTries; tries++)
@@ -85,7 +86,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
                 IsOfMonitor = isOfMonitor,
                 VerifiedShare = limits.VerifiedShare,
             };
-            if (await TryCreateAsync(submission, record, lastAdmission, columns))
+            if (await TryCreateAsync(submission, record, lastAdmission, columns, storedCells))
             {
                 return new SubmitResponse(id, true, cells);
             }
@@ -381,13 +382,17 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
     /// Creates a campaign. Returns false if its id is taken or other work was admitted in the meantime.
     /// </summary>
     private async Task<bool> TryCreateAsync(
-        CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission, byte[]? columns)
+        CampaignSubmission submission, CampaignRecord record, StoreEffect.Require lastAdmission, byte[]? columns,
+        int storedCells)
     {
         var id = record.Id;
         var references = await Tables.ReferenceAsync(record.Owner, id, TableReferences.Find(submission.Text));
         StoreEffect[] names = columns is null ? [] : [new StoreEffect.Put(StoreKeys.Record(id), columns)];
+        StoreEffect[] counters = storedCells == 0
+            ? []
+            : [new StoreEffect.Add(StoreKeys.Counters(id), CounterNames.StoredCells, storedCells)];
         return await store.ApplyAsync(new StoreChange(StoreKeys.Campaign(id), 0, record.ToBytes(), [
-            .. references, .. names,
+            .. references, .. names, .. counters,
             lastAdmission, new StoreEffect.Put(StoreKeys.Admission, record.GetIncarnation()),
             new StoreEffect.Put(StoreKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
             new StoreEffect.Include(StoreKeys.Campaigns, id), new StoreEffect.Include(StoreKeys.Active, id),

@@ -88,9 +88,18 @@ internal sealed class ReplicaVerification
     public void RecordAuthor(int index, string silo)
     {
         var number = silo.Length == 0 ? 0 : _silos.IndexOf(silo) + 1;
-        if (number == 0 && silo.Length > 0 && _silos.Count < byte.MaxValue)
+        if (number == 0 && silo.Length > 0)
         {
-            _silos.Add(silo);
+            if (_silos.Count < byte.MaxValue)
+            {
+                _silos.Add(silo);
+            }
+            else
+            {
+                // The last author stands for all further ones, so that each result can still be traced to its silos.
+                _silos[^1] = ResultAuthor.Create(_silos[^1], [silo]);
+            }
+
             number = _silos.Count;
         }
 

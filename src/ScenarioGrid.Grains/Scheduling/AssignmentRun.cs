@@ -14,7 +14,11 @@ internal sealed class AssignmentRun(
     /// <summary>The pause after a failure, so that a broken silo does not fail tasks faster than others work.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 
-    private readonly PlanReference _plan = new(campaign.Id, campaign.ContentHash, assignment.Case);
+    private readonly PlanReference _plan = new(campaign.Id, campaign.ContentHash, assignment.Case)
+    {
+        Owner = campaign.Owner, Incarnation = campaign.GetCoordinatorKey(),
+    };
+
     private readonly long _number = services.NextSequence();
     private int _finished;
     private long _lastResultAt;
@@ -126,7 +130,7 @@ internal sealed class AssignmentRun(
                 PathBytes = paths.Length,
                 Seconds = seconds,
                 PathTicks = UnreportedPathTicks - report.UnfinishedPathTicks,
-                Contributors = report.PartitionHosts?.GetValueOrDefault(Cell),
+                Contributors = report.PartitionHosts?.GetValueOrDefault(Cell) ?? report.ValueSources,
             });
             UnreportedPathTicks = report.UnfinishedPathTicks;
             _finished++;

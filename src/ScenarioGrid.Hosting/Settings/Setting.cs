@@ -96,6 +96,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "verified-percent", "2",
         "percentage of configurations that two silos compute, in order to detect a faulty silo");
 
+    public static Setting Reuse { get; } = new(
+        "reuse", "1", "0: no campaign uses the paths that its owner's other campaigns have simulated");
+
     public static Setting ConnectionsFile { get; } = new(
         "connections-file", null, "file that names RPC endpoints and webhook targets, readable only by its owner");
 
@@ -147,6 +150,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
         Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
-        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder,
+        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder, Reuse,
     ];
 }

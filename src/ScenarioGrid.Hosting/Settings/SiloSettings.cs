@@ -74,6 +74,9 @@ internal sealed record SiloSettings
     /// <summary>The settings for registered instances and monitors.</summary>
     public MonitoringOptions Monitoring { get; init; } = new();
 
+    /// <summary>The settings for the simulated values that the silo keeps.</summary>
+    public ReuseOptions Reuse { get; init; } = new();
+
     public LogFormat LogFormat { get; init; }
 
     public bool Kubernetes { get; init; }
@@ -93,6 +96,7 @@ internal sealed record SiloSettings
     {
         var address = ParseAddress(source);
         var telemetryOverHttp = IsTelemetryOverHttp(source);
+        var sliceTimeout = TimeSpan.FromSeconds(ParseInteger(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400));
         return new()
         {
             Redis = ParseRedis(source),
@@ -111,7 +115,8 @@ internal sealed record SiloSettings
             Http = HttpSettingsReader.Read(source),
             Workers = source.GetText(Setting.Workers) is null
                 ? Environment.ProcessorCount : ParseInteger(source, Setting.Workers, 1, 1024),
-            TimeSliceTimeout = TimeSpan.FromSeconds(ParseInteger(source, Setting.TimeSliceTimeoutSeconds, 1, 86_400)),
+            TimeSliceTimeout = sliceTimeout,
+            Reuse = ParseReuse(source, sliceTimeout),
             Retention = source.GetText(Setting.RetentionDays) is null ? null : ParseRetention(source),
             Limits = new AdmissionLimits(
                 ParseInteger(source, Setting.CampaignsPerOwner, 1, 1_000_000),
@@ -154,6 +159,13 @@ internal sealed record SiloSettings
         "false" => false,
         var text => throw source.CreateError(setting, $"'{text}' must be true or false"),
     };
+
+    private static ReuseOptions ParseReuse(SettingSource source, TimeSpan sliceTimeout)
+    {
+        // Waiting for values must not make a time slice count as stuck.
+        var options = new ReuseOptions { SpansCampaigns = ParseInteger(source, Setting.Reuse, 0, 1) == 1 };
+        return options.MaxWait > sliceTimeout / 4 ? options with { MaxWait = sliceTimeout / 4 } : options;
+    }
 
     private static TimeSpan ParseRetention(SettingSource source)
     {
