@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -16,6 +17,9 @@ public sealed class LocalWorkers(ScenarioPlan plan, int workers, Action<IReadOnl
 {
     /// <summary>The choice of the cells to divide.</summary>
     public DivisionPolicy Policy { get; init; } = DivisionPolicy.Default;
+
+    /// <inheritdoc cref="CellRunner.Store"/>
+    public SimulationStore Store { get; init; } = SimulationStore.None;
 
     /// <summary>The measured speed of the cells.</summary>
     public WorkRate Rate { get; } = new();
@@ -44,7 +48,7 @@ public sealed class LocalWorkers(ScenarioPlan plan, int workers, Action<IReadOnl
     /// <summary>Returns the result of a cell, or null if it should be divided.</summary>
     private async Task<CellResult?> TryRunWholeAsync(long cell, Instance[] instances, CancellationToken stop)
     {
-        var runner = new CellRunner(plan, instances, [cell]);
+        var runner = new CellRunner(plan, instances, [cell]) { Store = Store };
         var mayDivide = 2 * plan.Cells.Count <= workers;
         while (true)
         {
@@ -78,6 +82,7 @@ public sealed class LocalWorkers(ScenarioPlan plan, int workers, Action<IReadOnl
         {
             Policy = Policy,
             Rate = Rate,
+            Store = Store,
             BlockPaths = plan.BlockPaths,
             CountPathTicks = pathTicks => report([], pathTicks),
         };

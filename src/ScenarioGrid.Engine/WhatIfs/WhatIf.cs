@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -83,8 +84,13 @@ public sealed class WhatIf
 
     /// <summary>Returns a simulator that uses the thread pool of this process.</summary>
     /// <param name="workers">The number of workers, at least 1.</param>
-    public static CellSimulator CreateLocalSimulator(int workers) => (campaign, report, stop) =>
-        new LocalWorkers(new ScenarioPlan(campaign), workers, (results, _) => report(results)).RunAsync(stop);
+    /// <param name="store">The paths that need not be simulated again, or null.</param>
+    public static CellSimulator CreateLocalSimulator(int workers, SimulationStore? store = null) =>
+        (campaign, report, stop) =>
+            new LocalWorkers(new ScenarioPlan(campaign), workers, (results, _) => report(results))
+            {
+                Store = store ?? SimulationStore.None,
+            }.RunAsync(stop);
 
     /// <summary>Simulates the cases on all cores, and yields the rows of each as soon as it is complete.</summary>
     public IAsyncEnumerable<WhatIfRow> RunAsync(CancellationToken stop = default) =>

@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
@@ -24,6 +25,9 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
     private readonly SemaphoreSlim _computeLock = new(1, 1);
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentDictionary<string, (CancellationTokenSource Stop, Task Ended)> _started = [];
+
+    /// <summary>The paths that the estimates of What if need not simulate again.</summary>
+    public SimulationStore Store { get; init; } = SimulationStore.None;
 
     public ComponentCatalog Catalog => catalog;
 
@@ -81,7 +85,7 @@ public sealed class FolderRuns(string root, ComponentCatalog catalog, Func<RunFo
     public CellSimulator CreateSimulator(Caller caller) => (campaign, report, stop) =>
     {
         CheckMemory(campaign);
-        return WhatIf.CreateLocalSimulator(Environment.ProcessorCount)(campaign, report, stop);
+        return WhatIf.CreateLocalSimulator(Environment.ProcessorCount, Store)(campaign, report, stop);
     };
 
     public bool CanCancel(string id) => _started.TryGetValue(id, out var run) && !run.Ended.IsCompleted;

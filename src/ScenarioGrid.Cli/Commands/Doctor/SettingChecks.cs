@@ -23,7 +23,6 @@ internal static class SettingChecks
     public static IReadOnlyList<string> KnownVariables { get; } =
     [
         RunPipeline.MapVariable,
-        UserCache.ReuseVariable,
         CommonOptions.RunsVariable, ClusterOption.Variable, ClusterSecrets.TokenVariable,
         ClusterSecrets.TokenFileVariable, RpcSecret.RpcUrlVariable, RpcSecret.RpcUrlFileVariable,
         .. Setting.All.Select(setting => setting.Environment).Where(HasPrefix),

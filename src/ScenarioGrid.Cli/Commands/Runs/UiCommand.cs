@@ -71,7 +71,8 @@ internal static class UiCommand
     }
 
     /// <summary>Returns the runs of a folder as a source for the pages. New runs use all cores.</summary>
-    public static FolderRuns OpenFolder(string root, ComponentCatalog catalog) => new(root, catalog, ComputeAsync);
+    public static FolderRuns OpenFolder(string root, ComponentCatalog catalog) =>
+        new(root, catalog, ComputeAsync) { Store = UserCache.OpenSimulations() };
 
     private static async Task ComputeAsync(RunFolder folder, CancellationToken stop)
     {
