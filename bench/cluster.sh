@@ -2,13 +2,15 @@
 # Measures a cluster on this machine: Redis and silos on loopback, one worker each, silos pinned to one core each.
 # usage: bench/cluster.sh scaling     compares one silo with two, in alternating runs (set ROUNDS, CAMPAIGN)
 #        bench/cluster.sh proposal FILE   times a whole campaign with its map on one silo and on two (set ROUNDS)
+#        bench/cluster.sh reuse [CHAINS [PATHS]]   submits bench/connected.sh to two new silos, and again with a changed
+#                                     limit, and compares their CPU time (set ROUNDS)
 #        bench/cluster.sh million     measures speed and memory on a million tiny cells (set CELLS), then cancels a run
 #        bench/cluster.sh flood       submits ten times the allowed number of campaigns while one is running
 # Set TOOL to the folder of a ScenarioGrid.Silo.dll to measure another build, and CLI to its command line.
 set -euo pipefail
-[ -z "${2:-}" ] || set -- "$1" "$(realpath "$2")"
+[ "${1:-}" != proposal ] || [ -z "${2:-}" ] || set -- "$1" "$(realpath "$2")"
 cd "$(dirname "$0")/.."
-mode=${1:?scaling, proposal, million or flood}
+mode=${1:?scaling, proposal, reuse, million or flood}
 work=$(mktemp -d)
 pids=()
 end() {
@@ -29,7 +31,7 @@ pids+=("$redis")
 
 api() { curl -sf -H "@$work/header" "http://127.0.0.1:$((redis_port + 10000))/api/v1/$1" "${@:2}"; }
 field() { grep -o "\"$1\":[^,}]*" | head -n 1 | cut -d: -f2- | tr -d '"'; }
-up() { # up N: starts N silos, each on its own core
+up() { # up N: starts N silos, each on its own core. They have no simulated values yet.
   silos=()
   for n in $(seq 1 "$1"); do
     env SCENARIOGRID_REDIS="127.0.0.1:$redis_port" SCENARIOGRID_WORKERS=1 SCENARIOGRID_SILO_PORT=0 \
@@ -50,7 +52,9 @@ down() {
   kill "${silos[@]}"
   for pid in "${silos[@]}"; do wait "$pid" || true; done
 }
-cpu_seconds() { ps -o cputimes= -p "$*" | xargs; } # cpu_seconds PID...: includes the start of each process
+cpu_seconds() { # cpu_seconds PID...: their sum, which includes the start of each process
+  for pid; do cat "/proc/$pid/stat"; done | awk -v hz="$(getconf CLK_TCK)" '{ t += $14 + $15 } END { print t / hz }'
+}
 ended() { # ended ID: waits up to 15 minutes for the campaign to end, polling once a second to save CPU
   for _ in $(seq 900); do
     state=$(api "campaigns/$1" | field state)
@@ -108,6 +112,24 @@ proposal)
   done
   awk -v a="$(median "$work/seconds1")" -v b="$(median "$work/seconds2")" 'BEGIN { printf "ratio %.2f\n", a / b }'
   ;;
+reuse)
+  bench/connected.sh "${2:-11}" "${3:-72}" >"$work/first.yaml"
+  sed -E '/- bad-debt.p95 </s/M USD/.5M USD/' "$work/first.yaml" >"$work/again.yaml"
+  for round in $(seq "${ROUNDS:-1}"); do
+    up 2
+    for name in first again; do
+      before=$(cpu_seconds "${silos[@]}")
+      id=$(api "campaigns?id=$name-$round" --data-binary "@$work/$name.yaml" | field campaign)
+      ended "$id"
+      awk -v a="$before" -v b="$(cpu_seconds "${silos[@]}")" 'BEGIN { print b - a }' >>"$work/$name"
+      echo "$name: $(tail -n 1 "$work/$name") CPU seconds, $(api "campaigns/$id" | field state)," \
+        "$(api "campaigns/$id" | field cases) cases, evidence $(api "campaigns/$id/decision" | sha256sum | cut -c 1-12)," \
+        "silos peak $(peak "${silos[0]}") and $(peak "${silos[1]}") MiB"
+    done
+    down
+  done
+  awk -v a="$(median "$work/first")" -v b="$(median "$work/again")" 'BEGIN { printf "ratio %.3f\n", b / a }'
+  ;;
 million)
   cells=${CELLS:-1000000}
   sed "/pool.fee/s/steps: 1000/steps: $((cells / 1000))/" bench/million.yaml >"$work/tiny.yaml"
@@ -145,7 +167,7 @@ flood)
     "accepted work goes on: $(api "campaigns/$id" | field state), $(api cluster | grep -o 'cell [0-9]*' | wc -l) workers busy"
   ;;
 *)
-  echo "Unknown mode '$mode'. Use scaling, proposal, million or flood." >&2
+  echo "Unknown mode '$mode'. Use scaling, proposal, reuse, million or flood." >&2
   exit 2
   ;;
 esac

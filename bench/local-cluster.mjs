@@ -52,10 +52,10 @@ export class LocalCluster {
       redis: `127.0.0.1:${this.port}`, 'silo-port': port, 'gateway-port': port + 5, http, 'tokens-file': 'tokens',
       'requests-per-second': 100000, 'submits-per-minute': 100000, ...settings,
     };
-    // The silos share their cores, so idle threads must not spin.
+    // The silos share their cores, so idle threads must not spin. A repeated campaign must be simulated again.
     const environment = {
       SCENARIOGRID_PLUGINS: sleeperPlugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0',
-      SCENARIOGRID_PORTS_UNSAFE: 'true', ...variables,
+      SCENARIOGRID_PORTS_UNSAFE: 'true', SCENARIOGRID_REUSE: '0', ...variables,
     };
     const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Silo.dll')], options, environment);
     const deadline = Date.now() + maxStartMilliseconds;

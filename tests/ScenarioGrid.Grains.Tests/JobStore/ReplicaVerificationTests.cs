@@ -13,6 +13,17 @@ public sealed class ReplicaVerificationTests
     private readonly ShardRecord _record = new(count: 3, tasksToVerify: [1]);
 
     [Fact]
+    public void Every_result_is_traced_to_its_silo_even_if_all_have_different_authors()
+    {
+        var record = new ShardRecord(Shard.Capacity);
+        var cells = Enumerable.Range(0, Shard.Capacity).ToList();
+        cells.ForEach(cell => record.Commit(cell, hash: 7, isFailed: false, $"silo{cell}"));
+
+        Assert.All(cells, cell => Assert.True(
+            record.Verification.DependsOn(new HashSet<string> { $"silo{cell}" }, cell)));
+    }
+
+    [Fact]
     public void A_sampled_cell_is_computed_by_two_silos_and_other_cells_by_one()
     {
         Compute("ann", hash: 7);

@@ -9,6 +9,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Alerts;
+using ScenarioGrid.Grains.Hosting;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Monitors;
 using ScenarioGrid.Grains.Settings;
@@ -93,6 +94,28 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
         await WaitUntilAsync(() => !_cluster.Storage.GetKeys().Any(IsMonitorKey));
         Assert.Empty(await Monitors.ListAsync(Ann));
         await _cluster.Registry.RemoveInstanceAsync("main-bridge", Ann);
+    }
+
+    [Fact]
+    public async Task An_evaluation_reuses_earlier_values_only_for_the_same_state()
+    {
+        async Task<CampaignStatus> AwaitRunAsync(CampaignStatus? previous)
+        {
+            var status = await WaitForAsync(now => now.LastEvaluation?.Run is { } run && run != previous?.Campaign);
+            return await _cluster.Campaigns.GetStatusAsync(status.LastEvaluation!.Run!, Ann);
+        }
+
+        await StartAsync(silos: 2);
+        await AddAsync(Scenario + Limits);
+        var first = await AwaitRunAsync(previous: null);
+        await PushAsync(threshold: 16);
+        var changed = await AwaitRunAsync(first);
+        await PushAsync(threshold: 9);
+        var restored = await AwaitRunAsync(changed);
+
+        Assert.Equal((0, 0, 1), (first.StoredCells, changed.StoredCells, restored.StoredCells));
+        Assert.NotEqual(first.ResultHash, changed.ResultHash);
+        Assert.Equal((first.ResultHash, 0), (restored.ResultHash, restored.PathTicks));
     }
 
     [Fact]
@@ -417,7 +440,8 @@ public sealed class MonitorClusterTests : IAlertSender, IAsyncLifetime
             MinInterval = TimeSpan.FromSeconds(2),
             MaxMonitorsPerOwner = maxMonitors,
         };
-        _cluster = await MonitoringCluster.StartAsync(options, silos, silo => silo.Services
+        var reuse = new ReuseOptions { MaxWait = TimeSpan.FromSeconds(10) };
+        _cluster = await MonitoringCluster.StartAsync(options, silos, silo => silo.AddValueReuse(reuse).Services
             .AddSingleton<IAlertSender>(this).AddSingleton(limits ?? new(int.MaxValue, long.MaxValue)));
         await PushAsync(threshold: 9);
     }

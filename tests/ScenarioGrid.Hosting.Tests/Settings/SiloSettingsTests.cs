@@ -34,6 +34,14 @@ public sealed class SiloSettingsTests : IDisposable
     }
 
     [Fact]
+    public void Reuse_can_be_turned_off_and_waits_for_less_than_a_time_slice_may_take()
+    {
+        Assert.True(Settings().Reuse.SpansCampaigns);
+        Assert.False(Settings("--reuse", "0").Reuse.SpansCampaigns);
+        Assert.Equal(0.25, Settings("--time-slice-timeout-seconds", "1").Reuse.MaxWait.TotalSeconds);
+    }
+
+    [Fact]
     public void Every_setting_has_its_documented_names()
     {
         Assert.Equal(
@@ -55,6 +63,7 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_SNAPSHOT_MEGABYTES_PER_OWNER", "SCENARIOGRID_HISTORY_DAYS", "SCENARIOGRID_PUBLIC_URL",
                 "SCENARIOGRID_EVALUATION_MINUTES", "SCENARIOGRID_IMPORT_CACHE",
                 "SCENARIOGRID_CERTIFICATE_FILE", "SCENARIOGRID_PORTS_UNSAFE", "SCENARIOGRID_LOCAL_FOLDER",
+                "SCENARIOGRID_REUSE",
             ],
             Setting.All.Select(s => s.Environment));
         Assert.Equal("redisPasswordFile", Setting.RedisPasswordFile.Key);

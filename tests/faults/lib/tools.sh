@@ -1,6 +1,6 @@
 # Prerequisites of the fault cases. A case that cannot run fails with the reason. It is never skipped silently.
 
-# A local run must not depend on what an earlier one has simulated.
+# A fault needs work in progress, so no run or silo may use what an earlier campaign has simulated.
 export SCENARIOGRID_REUSE=0
 
 # Installs any missing Debian packages.
