@@ -108,7 +108,8 @@ internal static class ConsoleApp
         ClusterConnectionException e => (ExitCode.FromFailure(e.Failure), e.Message),
         ImportException e => (ExitCode.FromFailure(e.Failure), e.Message),
         PluginException or SettingException => (ExitCode.Usage, error.Message),
-        RunFolderException { IsOfOtherVersion: true } => (ExitCode.Usage, error.Message),
+        RunFolderException { IsOfOtherVersion: true } or RunFolderException { IsIdTaken: true } =>
+            (ExitCode.Usage, error.Message),
         RunFolderException e => (ExitCode.NotFound, e.Message),
         ScenarioFaultException or SearchException => (ExitCode.Failed, error.Message),
         GridException e => (ExitCode.FromErrorCode(e.Code), $"{e.CodeText}: {e.Message}"),

@@ -62,13 +62,15 @@ public sealed class RemoteRun(RemoteCluster cluster, RunFolder folder)
         var path = Path.Combine(root, source.Id);
         var copy = Directory.Exists(path) ? FolderRecord.Open(path, source.Catalog, source.Warn) : null;
         var campaign = $"{source.Id} at {source.Manifest.Cluster}";
-        const string Advice = "move it away, or name another folder with --runs";
+        RunFolderException CreateError(string problem) =>
+            new($"{path} {problem}; move it away, or name another folder with --runs") { IsIdTaken = true };
+
         return copy?.Manifest switch
         {
             { InputHash: var hash } when hash != source.Manifest.InputHash =>
-                throw new RunFolderException($"{path} is a run of another campaign file than {campaign}; {Advice}"),
-            { Engine: var engine } when engine != source.Manifest.Engine => throw new RunFolderException(
-                $"{path} was computed by engine {engine}, and {campaign} by {source.Manifest.Engine}; {Advice}"),
+                throw CreateError($"is a run of another campaign file than {campaign}"),
+            { Engine: var engine } when engine != source.Manifest.Engine =>
+                throw CreateError($"was computed by engine {engine}, and {campaign} by {source.Manifest.Engine}"),
             _ => copy,
         };
     }

@@ -67,7 +67,10 @@ internal sealed class RunDraft(RunManifest manifest, RunInputs inputs, RecordFil
     }
 
     private static RunFolderException CreateTakenError(string path, string id) =>
-        new($"{path} exists; choose another name with --id, or see its state with: scenariogrid show {id}");
+        new($"{path} exists; choose another name with --id, or see its state with: scenariogrid show {id}")
+        {
+            IsIdTaken = true,
+        };
 
     /// <summary>Moves a draft folder to the requested name or to the first free one, and returns that name.</summary>
     /// <param name="root">The folder that contains the runs.</param>

@@ -204,6 +204,9 @@ public sealed class RunFolderException(string message) : Exception(message)
 {
     /// <summary>True if the run is intact, but another version has computed it.</summary>
     public bool IsOfOtherVersion { get; init; }
+
+    /// <summary>True if a new run cannot have its id, because something else has that name.</summary>
+    public bool IsIdTaken { get; init; }
 }
 
 [JsonSourceGenerationOptions(

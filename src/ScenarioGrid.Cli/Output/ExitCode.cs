@@ -77,7 +77,6 @@ internal static class ExitCode
         ConnectionFailure.InvalidAddress or ConnectionFailure.InvalidSecret => Usage,
         ConnectionFailure.PluginMismatch => Usage,
         ConnectionFailure.Busy => Busy,
-        ConnectionFailure.NotRunning => NotFound,
         _ => Unreachable,
     };
 

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
+using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Text;
 using System.Text.Json;
 using ScenarioGrid.Client.Contracts;
@@ -25,6 +27,7 @@ public sealed class HttpTransport : IDisposable
     private readonly IReadOnlyList<Uri> _urls;
     private readonly HttpClient _http;
     private int _currentUrl;
+    private volatile bool _hasConnected;
 
     /// <summary>Creates a connection.</summary>
     /// <param name="urls">The URLs of one or more silos of the same cluster.</param>
@@ -101,6 +104,7 @@ public sealed class HttpTransport : IDisposable
 
             timeout.CancelAfter(isBound ? BindingTimeout.Value : CallTimeout);
             using var response = await _http.SendAsync(request, timeout.Token);
+            _hasConnected = true;
             return response.IsSuccessStatusCode
                 ? await read(response.Content)
                 : throw await CreateErrorAsync(response);
@@ -110,6 +114,11 @@ public sealed class HttpTransport : IDisposable
             throw new GridException(GridErrorCode.Protocol, $"the response of {_urls[urlIndex].Authority} exceeds "
                 + $"{MaxResponseBytes >> 20} MiB; check that it is a ScenarioGrid cluster");
         }
+        catch (HttpRequestException e) when (!_hasConnected && _urls is [var url] && Explain(e, url) is { } problem)
+        {
+            // Waiting helps only if another silo may respond, or if this one has done so before.
+            throw new ClusterConnectionException(ConnectionFailure.Unreachable, problem);
+        }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException
             or LostConnectionException { IsBusy: false })
         {
@@ -117,8 +126,8 @@ public sealed class HttpTransport : IDisposable
 
             // Calls may run concurrently. Only the first one to fail advances the client to the next URL.
             Interlocked.CompareExchange(ref _currentUrl, (urlIndex + 1) % _urls.Count, urlIndex);
-            throw e as LostConnectionException ?? new LostConnectionException(
-                e is OperationCanceledException ? "the request timed out" : e.GetBaseException().Message);
+            var reason = e is OperationCanceledException ? "the request timed out" : e.GetBaseException().Message;
+            throw e as LostConnectionException ?? new LostConnectionException(Explain(e, _urls[urlIndex]) ?? reason);
         }
         catch (Exception e) when (e is JsonException or FormatException or NotSupportedException)
         {
@@ -127,6 +136,16 @@ public sealed class HttpTransport : IDisposable
                 $"{_urls[urlIndex].Authority} does not respond like a ScenarioGrid cluster: {e.Message}");
         }
     }
+
+    /// <summary>Describes an unknown host or a failed TLS handshake. Returns null for any other error.</summary>
+    internal static string? Explain(Exception error, Uri url) => error.InnerException switch
+    {
+        SocketException { SocketErrorCode: SocketError.HostNotFound } =>
+            $"the host {url.Host} is unknown; check the address of the cluster",
+        AuthenticationException tls => $"{url.Authority} has no certificate that this machine accepts "
+            + $"({tls.Message.TrimEnd('.')}); check the address, or add its issuer to the trusted certificates",
+        _ => null,
+    };
 
     private static async Task<T> ReadJsonAsync<T>(HttpContent content) =>
         await content.ReadFromJsonAsync<T>(ApiDocuments.Options) ?? throw new JsonException("the response is empty");

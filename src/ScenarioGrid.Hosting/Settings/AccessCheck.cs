@@ -4,7 +4,7 @@ namespace ScenarioGrid.Hosting.Settings;
 /// <remarks>No address is exempt, because every user of the machine can connect to all of them.</remarks>
 internal static class AccessCheck
 {
-    /// <summary>Rejects the settings if a secret is missing, with one message for all of them.</summary>
+    /// <summary>Rejects the settings if a secret is missing, with a line for each.</summary>
     /// <exception cref="SettingException">The tokens file or the certificate is missing.</exception>
     public static void EnsureProtected(SiloSettings settings)
     {
@@ -24,8 +24,8 @@ internal static class AccessCheck
 
         if (problems.Count > 0)
         {
-            throw new SettingException(
-                $"{string.Join(' ', problems)} On one machine, 'scenariogrid cluster up' creates all secrets.");
+            problems.Add("On one machine, 'scenariogrid cluster up' creates all secrets.");
+            throw new SettingException(string.Join(Environment.NewLine, problems));
         }
     }
 

@@ -24,6 +24,7 @@ public sealed class AccessCheckTests : IDisposable
 
         Assert.Equal(lacksTokens, message.Contains("token new", StringComparison.Ordinal));
         Assert.Equal(lacksCertificate, message.Contains("--new-certificate", StringComparison.Ordinal));
+        Assert.Equal(lacksTokens && lacksCertificate ? 3 : 2, message.Split('\n').Length);
         Assert.Contains("cluster up", message, StringComparison.Ordinal);
     }
 

@@ -50,7 +50,7 @@ internal static class ClusterOption
         // The password is created with the store, and outlasts 'cluster down' as the data does.
         var folder = ClusterFolder.Default;
         return address is null && string.IsNullOrEmpty(GetSpecified(flag)) && File.Exists(folder.PasswordFile)
-            ? throw new CommandException(ExitCode.NotFound,
+            ? throw new CommandException(ExitCode.Unreachable,
                 $"the cluster in {folder.Path}, which keeps this folder's instances and monitors, is stopped; start it "
                 + "with 'scenariogrid cluster up', or add '--cluster none' to use the separate state folder")
             : address;

@@ -174,7 +174,7 @@ public class SubmitCommandTests(SmallRun run)
         using var folder = new TempFolder();
         (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
         cluster.Service.Campaigns.Clear();
-        var ended = (await Submit(cluster, "--runs", folder.Path, "--seed", "8")).Expect(ExitCode.NotFound);
+        var ended = (await Submit(cluster, "--runs", folder.Path, "--seed", "8")).Expect(ExitCode.Usage);
         Assert.Contains("is a run of another campaign file than small-01", ended.Error, StringComparison.Ordinal);
     }
 
@@ -188,7 +188,7 @@ public class SubmitCommandTests(SmallRun run)
         (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
         cluster.Service["small-01"].Status = cluster.Service["small-01"].Status with { Engine = "9.0.0+upgraded" };
 
-        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.NotFound);
+        var ended = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Usage);
 
         Assert.Contains("9.0.0+upgraded", ended.Error, StringComparison.Ordinal);
     }

@@ -45,7 +45,7 @@ public sealed class StoppedClusterTests : IDisposable
     [InlineData("init --from pool --dir system")]
     public async Task A_command_fails_instead_of_using_the_state_folder(string command)
     {
-        var result = (await RunAsync(command)).Expect(ExitCode.NotFound);
+        var result = (await RunAsync(command)).Expect(ExitCode.Unreachable);
 
         Assert.Contains("cluster up", result.Error, StringComparison.Ordinal);
         Assert.Contains("--cluster none", result.Error, StringComparison.Ordinal);

@@ -19,7 +19,7 @@ public class RunCommandTests(SmallRun run)
     public async Task A_folder_that_exists_is_not_overwritten()
     {
         var ended = (await ConsoleRun.RunAsync("run", SmallRun.File, "--runs", run.Root, "--id", "done"))
-            .Expect(ExitCode.NotFound);
+            .Expect(ExitCode.Usage);
         Assert.Contains("exists; choose another name with --id", Assert.Single(ended.ErrorLines),
             StringComparison.Ordinal);
     }
