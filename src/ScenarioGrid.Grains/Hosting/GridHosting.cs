@@ -106,7 +106,7 @@ public static class GridHosting
     /// </summary>
     public static ISiloBuilder AddValueReuse(this ISiloBuilder silo, ReuseOptions options)
     {
-        silo.Services.AddSingleton(options).AddSingleton<ValueMemory>().AddSingleton<ClusterValues>();
+        silo.Services.AddSingleton(options).AddSingleton<SiloValues>().AddSingleton<ClusterValues>();
         return silo;
     }
 

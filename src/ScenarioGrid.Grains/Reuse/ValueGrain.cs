@@ -10,7 +10,7 @@ namespace ScenarioGrid.Grains.Reuse;
 [RandomPlacement]
 [CollectionAgeLimit(Days = 7)]
 [GrainType("values")]
-internal sealed class ValueGrain(ValueMemory memory) : Grain, IValueGrain
+internal sealed class ValueGrain(SiloValues memory) : Grain, IValueGrain
 {
     /// <summary>The size of the records that a list includes, to save a second call for each.</summary>
     private const int MaxListedBytes = 256 << 10;

@@ -109,7 +109,7 @@ public sealed class ClusterReuseTests : IAsyncLifetime
         var again = await SweepAsync(Walks);
 
         Assert.Equal((0, SweepPathTicks), (again.StoredCells, again.PathTicks));
-        Assert.All(GetServices<ValueMemory>(), memory => Assert.InRange(memory.Bytes, 0, maxBytes));
+        Assert.All(GetServices<SiloValues>(), memory => Assert.InRange(memory.Bytes, 0, maxBytes));
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace ScenarioGrid.Grains.Reuse;
 /// The fullest shelf gives up the group that it has used longest ago, so a large sweep displaces its own owner's values
 /// before the fewer ones of others.
 /// </remarks>
-internal sealed class ValueMemory(ReuseOptions options)
+internal sealed class SiloValues(ReuseOptions options)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Shelf> _shelves = [];

@@ -3,11 +3,11 @@ using ScenarioGrid.Grains.Settings;
 
 namespace ScenarioGrid.Grains.Tests.Reuse;
 
-public sealed class ValueMemoryTests
+public sealed class SiloValuesTests
 {
     private static readonly int Size = Create(0).Size;
 
-    private readonly ValueMemory _memory = new(new ReuseOptions { MaxBytes = 4 * Size });
+    private readonly SiloValues _memory = new(new ReuseOptions { MaxBytes = 4 * Size });
 
     [Fact]
     public void A_full_memory_drops_what_the_fullest_shelf_has_used_longest_ago()
