@@ -104,6 +104,8 @@ internal static class SiloHost
     private static ISiloBuilder ConfigureOrleans(
         ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options, IServerFeatures? features)
     {
+        // Kubernetes hosting needs the name of the pod, so it is configured afterwards.
+        silo.Configure<SiloOptions>(o => o.SiloName = settings.SiloName ?? o.SiloName);
         if (settings.Kubernetes)
         {
             features!.UseKubernetes(silo);

@@ -128,9 +128,10 @@ internal sealed class CampaignService(
     public async Task<CampaignStatus> CancelAsync(string campaign, string reason, Caller caller)
     {
         RequireRole(caller, Role.Submitter);
-        var id = (await FindAsync(campaign, caller)).Id;
-        await GuardAsync(() => campaigns.CancelAsync(id, reason));
-        log.LogInformation("campaign {Campaign} cancelled by {Caller}: {Reason}", id, caller.Name, reason);
+        var record = await FindAsync(campaign, caller);
+        var signed = record.Owner == caller.Name ? reason : $"{reason} (by {caller.Name})".TrimStart();
+        await GuardAsync(() => campaigns.CancelAsync(record.Id, signed));
+        log.LogInformation("campaign {Campaign} cancelled by {Caller}: {Reason}", record.Id, caller.Name, reason);
         dispatcher.NotifyChanged();
         return await GetStatusAsync(campaign, caller);
     }

@@ -39,6 +39,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting Address { get; } = new(
         "address", "127.0.0.1", "address for other silos and Orleans clients; auto: the first non-loopback address");
 
+    public static Setting SiloName { get; } = new(
+        "silo-name", null, "name by which the cluster's status shows this silo if it is lost; default: a random one");
+
     public static Setting SiloPort { get; } = new("silo-port", "11111", "port for other silos; 0: a free one");
 
     public static Setting GatewayPort { get; } = new(
@@ -150,6 +153,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
         Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
-        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder, Reuse,
+        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder, Reuse, SiloName,
     ];
 }

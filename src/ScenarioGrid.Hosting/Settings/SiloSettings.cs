@@ -36,6 +36,9 @@ internal sealed record SiloSettings
 
     public required string ServiceId { get; init; }
 
+    /// <summary>The name of the silo in the membership table, or null to let Orleans choose one.</summary>
+    public string? SiloName { get; init; }
+
     /// <summary>The certificate that every peer must present on the silo and gateway ports, or null.</summary>
     public X509Certificate2? Certificate { get; init; }
 
@@ -107,6 +110,7 @@ internal sealed record SiloSettings
             RedisUnsafe = ParseBoolean(source, Setting.RedisUnsafe),
             ClusterId = ParseName(source, Setting.ClusterId),
             ServiceId = ParseName(source, Setting.ServiceId),
+            SiloName = source.GetText(Setting.SiloName) is null ? null : ParseName(source, Setting.SiloName),
             Certificate = LoadCertificate(source),
             PortsUnsafe = ParseBoolean(source, Setting.PortsUnsafe),
             Address = address,

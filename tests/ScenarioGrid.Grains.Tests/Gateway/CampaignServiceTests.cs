@@ -202,6 +202,20 @@ public sealed class CampaignServiceTests : IAsyncLifetime
         await AssertRejected(GridErrorCode.UnknownCampaign, () => service.GetSubmissionAsync("cancelled", viewer));
     }
 
+    [Theory]
+    [InlineData("enough", "enough (by local)")]
+    [InlineData("", "(by local)")]
+    public async Task An_owner_learns_which_operator_has_cancelled_a_campaign(string reason, string expected)
+    {
+        var ann = new Caller("ann", Role.Submitter);
+        var longCampaign = Text.Replace("6000s", "600000s", StringComparison.Ordinal);
+        await _cluster.Service.SubmitAsync(new CampaignSubmission(longCampaign, BlockPaths: 64, Id: "long"), ann);
+
+        await _cluster.Service.CancelAsync("long", reason, Caller.Local);
+
+        Assert.Equal(expected, (await _cluster.Service.GetStatusAsync("long", ann)).Reason);
+    }
+
     [Fact]
     public async Task A_campaign_is_hidden_from_other_owners_and_a_viewer_cannot_change_anything()
     {

@@ -63,7 +63,7 @@ public sealed class SiloSettingsTests : IDisposable
                 "SCENARIOGRID_SNAPSHOT_MEGABYTES_PER_OWNER", "SCENARIOGRID_HISTORY_DAYS", "SCENARIOGRID_PUBLIC_URL",
                 "SCENARIOGRID_EVALUATION_MINUTES", "SCENARIOGRID_IMPORT_CACHE",
                 "SCENARIOGRID_CERTIFICATE_FILE", "SCENARIOGRID_PORTS_UNSAFE", "SCENARIOGRID_LOCAL_FOLDER",
-                "SCENARIOGRID_REUSE",
+                "SCENARIOGRID_REUSE", "SCENARIOGRID_SILO_NAME",
             ],
             Setting.All.Select(s => s.Environment));
         Assert.Equal("redisPasswordFile", Setting.RedisPasswordFile.Key);
