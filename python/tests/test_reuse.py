@@ -1,7 +1,10 @@
 """Tests that an edited campaign is served from the paths that were simulated before, with the same results."""
 
+import http.client
 import json
 import subprocess
+import time
+import urllib.parse
 from pathlib import Path
 
 import pytest
@@ -21,12 +24,19 @@ def store(tmp_path, monkeypatch):
     return tmp_path / "cache" / "scenariogrid" / "simulations"
 
 
+@pytest.fixture(scope="module")
+def fresh_decision(tmp_path_factory):
+    with pytest.MonkeyPatch.context() as patch, sg.Campaign(FILE, progress=None) as campaign:
+        patch.setenv("SCENARIOGRID_REUSE", "0")
+        return (campaign.run(settings=EDIT, runs=tmp_path_factory.mktemp("fresh")).folder / "decision.bin").read_bytes()
+
+
 def count_path_ticks(run):
     return sum(phase["pathTicks"] for phase in json.loads((run.folder / "manifest.json").read_text())["phases"])
 
 
 @pytest.mark.parametrize("cluster", [None, "local"])
-def test_a_changed_limit_simulates_nothing_and_has_the_result_of_a_first_run(cluster, monkeypatch):
+def test_a_changed_limit_simulates_nothing_and_has_the_result_of_a_first_run(cluster, fresh_decision):
     def call(*arguments):
         if cluster:
             subprocess.run([*find_command(None), "cluster", *arguments], capture_output=True, check=True)
@@ -40,12 +50,8 @@ def test_a_changed_limit_simulates_nothing_and_has_the_result_of_a_first_run(clu
     finally:
         call("down")
 
-    monkeypatch.setenv("SCENARIOGRID_REUSE", "0")
-    with sg.Campaign(FILE, progress=None) as campaign:
-        fresh = campaign.run(settings=EDIT, runs="fresh")
-
     assert count_path_ticks(first) > 0 == count_path_ticks(again)
-    assert (again.folder / "decision.bin").read_bytes() == (fresh.folder / "decision.bin").read_bytes()
+    assert (again.folder / "decision.bin").read_bytes() == fresh_decision
 
 
 def test_a_repeated_what_if_stores_nothing_new_and_gives_the_same_table(store):
@@ -59,3 +65,29 @@ def test_a_repeated_what_if_stores_nothing_new_and_gives_the_same_table(store):
 
     assert again.equals(first) and not other["value"].equals(first["value"])
     assert 0 < stored == unchanged < grown
+
+
+def test_run_all_checks_in_the_pages_uses_the_paths_of_a_run(fresh_decision):
+    edited = FILE.read_text().replace("900 USD", "950 USD")
+    with sg.Campaign(FILE, progress=None) as campaign:
+        first = campaign.run()
+
+    with subprocess.Popen([*find_command(None), "ui", "--port", "0"], stdout=subprocess.PIPE, text=True) as ui:
+        try:
+            url = urllib.parse.urlsplit(ui.stdout.readline().strip())
+            login = http.client.HTTPConnection(url.netloc)
+            login.request("GET", f"{url.path}?{url.query}")
+            cookie = login.getresponse().getheader("Set-Cookie").split(";")[0]
+            headers = {"Cookie": cookie, "Content-Type": "application/x-www-form-urlencoded"}
+            page = http.client.HTTPConnection(url.netloc)
+            page.request("POST", "/what-if", urllib.parse.urlencode({"text": edited}), headers)
+            folder = first.folder.with_name(page.getresponse().getheader("Location").split("/")[-1])
+            deadline = time.monotonic() + 240
+            while not (folder / "report.json").exists() and time.monotonic() < deadline:
+                time.sleep(0.05)
+        finally:
+            ui.terminate()
+
+    phases = json.loads((folder / "manifest.json").read_text())["phases"]
+    assert sum(phase["pathTicks"] for phase in phases if phase["name"] != "map") == 0
+    assert (folder / "decision.bin").read_bytes() == fresh_decision

@@ -25,6 +25,23 @@ public class SubmitCommandTests(SmallRun run)
     }
 
     [Fact]
+    public async Task Submit_and_watch_say_how_much_was_simulated_before()
+    {
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        var campaign = FakeCampaign.Completed(small.Submission, small.Results);
+        campaign.Status.Counts[CounterNames.StoredCells] = 9;
+        cluster.Service.OnSubmit = _ => campaign;
+        using var folder = new TempFolder();
+
+        var submitted = (await Submit(cluster, "--runs", folder.Path)).Expect(ExitCode.Ok);
+        var watched = await ConsoleRun.RunAsync("watch", "small-01", "--cluster", cluster.Address);
+
+        Assert.Contains("9 simulated before", submitted.Error, StringComparison.Ordinal);
+        Assert.Contains("9 simulated before", watched.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_JSON_response_is_one_document()
     {
         await using var cluster = await FakeCluster.StartAsync();
