@@ -25,10 +25,10 @@ def store(tmp_path, monkeypatch):
 
 
 @pytest.fixture(scope="module")
-def fresh_decision(tmp_path_factory):
+def fresh(tmp_path_factory):
     with pytest.MonkeyPatch.context() as patch, sg.Campaign(FILE, progress=None) as campaign:
         patch.setenv("SCENARIOGRID_REUSE", "0")
-        return (campaign.run(settings=EDIT, runs=tmp_path_factory.mktemp("fresh")).folder / "decision.bin").read_bytes()
+        return campaign.run(settings=EDIT, runs=tmp_path_factory.mktemp("fresh")).folder
 
 
 def count_path_ticks(run):
@@ -36,7 +36,7 @@ def count_path_ticks(run):
 
 
 @pytest.mark.parametrize("cluster", [None, "local"])
-def test_a_changed_limit_simulates_nothing_and_has_the_result_of_a_first_run(cluster, fresh_decision):
+def test_a_changed_limit_simulates_nothing_and_has_the_result_of_a_first_run(cluster, fresh):
     def call(*arguments):
         if cluster:
             subprocess.run([*find_command(None), "cluster", *arguments], capture_output=True, check=True)
@@ -51,7 +51,7 @@ def test_a_changed_limit_simulates_nothing_and_has_the_result_of_a_first_run(clu
         call("down")
 
     assert count_path_ticks(first) > 0 == count_path_ticks(again)
-    assert (again.folder / "decision.bin").read_bytes() == fresh_decision
+    assert (again.folder / "decision.bin").read_bytes() == (fresh / "decision.bin").read_bytes()
 
 
 def test_a_repeated_what_if_stores_nothing_new_and_gives_the_same_table(store):
@@ -67,8 +67,8 @@ def test_a_repeated_what_if_stores_nothing_new_and_gives_the_same_table(store):
     assert 0 < stored == unchanged < grown
 
 
-def test_run_all_checks_in_the_pages_uses_the_paths_of_a_run(fresh_decision):
-    edited = FILE.read_text().replace("900 USD", "950 USD")
+def test_run_all_checks_in_the_pages_uses_the_paths_of_a_run(fresh):
+    edited = (fresh / "campaign.yaml").read_text()
     with sg.Campaign(FILE, progress=None) as campaign:
         first = campaign.run()
 
@@ -90,4 +90,4 @@ def test_run_all_checks_in_the_pages_uses_the_paths_of_a_run(fresh_decision):
 
     phases = json.loads((folder / "manifest.json").read_text())["phases"]
     assert sum(phase["pathTicks"] for phase in phases if phase["name"] != "map") == 0
-    assert (folder / "decision.bin").read_bytes() == fresh_decision
+    assert (folder / "decision.bin").read_bytes() == (fresh / "decision.bin").read_bytes()
