@@ -114,9 +114,8 @@ public sealed class HttpTransport : IDisposable
             throw new GridException(GridErrorCode.Protocol, $"the response of {_urls[urlIndex].Authority} exceeds "
                 + $"{MaxResponseBytes >> 20} MiB; check that it is a ScenarioGrid cluster");
         }
-        catch (HttpRequestException e) when (!_hasConnected && _urls is [var url] && Explain(e, url) is { } problem)
+        catch (HttpRequestException e) when (FindLastingProblem(e) is { } problem)
         {
-            // Waiting helps only if another silo may respond, or if this one has done so before.
             throw new ClusterConnectionException(ConnectionFailure.Unreachable, problem);
         }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException
@@ -146,6 +145,10 @@ public sealed class HttpTransport : IDisposable
             + $"({tls.Message.TrimEnd('.')}); check the address, or add its issuer to the trusted certificates",
         _ => null,
     };
+
+    /// <remarks>Waiting helps if another silo may respond, or if this one has done so before.</remarks>
+    private string? FindLastingProblem(Exception error) =>
+        !_hasConnected && _urls is [var url] ? Explain(error, url) : null;
 
     private static async Task<T> ReadJsonAsync<T>(HttpContent content) =>
         await content.ReadFromJsonAsync<T>(ApiDocuments.Options) ?? throw new JsonException("the response is empty");

@@ -107,7 +107,7 @@ internal sealed class ScenarioGrain(
         return new CellRunner(_plan, _instances, assignment.Cells, pathCache) { Store = own };
     }
 
-    /// <summary>Returns the store of the cluster, or of the user's own machine. A verification always simulates.</summary>
+    /// <summary>Returns the store of the cluster or of the user's machine. A verification always simulates.</summary>
     private SimulationStore SelectStore(PlanReference reference, Assignment assignment)
     {
         if (_values is not null)

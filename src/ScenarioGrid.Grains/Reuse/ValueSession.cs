@@ -12,15 +12,17 @@ namespace ScenarioGrid.Grains.Reuse;
 internal sealed class ValueSession(
     ClusterValues cluster, ValueScope scope, string ownSource, IReadOnlySet<string> faultySilos) : IRecordStore
 {
+    private const int MaxListedGroups = 16;
+
     private readonly Lock _lock = new();
+
+    /// <summary>The groups that were listed last. The many look-ups of a case follow one another.</summary>
+    private readonly Dictionary<ulong, ValueEntry[]> _listed = [];
+
     private readonly HashSet<string> _sources = [];
     private readonly List<ValueEntry> _unsent = [];
     private int _unsentBytes;
     private TimeSpan _waited;
-
-    /// <summary>The group that was listed last. The many look-ups of a case follow one another.</summary>
-    private ulong? _group;
-    private List<ValueEntry> _listed = [];
 
     public int MaxRecordBytes => 1 << 20;
 
@@ -29,14 +31,18 @@ internal sealed class ValueSession(
         lock (_lock)
         {
             var group = scope.GetGroup(key);
-            if (group != _group)
+            if (!_listed.TryGetValue(group, out var entries))
             {
-                _listed = [.. cluster.Call(scope, group, grain => grain.List(group), ref _waited) ?? []];
-                _group = group;
+                if (_listed.Count == MaxListedGroups)
+                {
+                    _listed.Clear();
+                }
+
+                entries = _listed[group] = cluster.Call(scope, group, grain => grain.List(group), ref _waited) ?? [];
             }
 
-            return _listed.FindAll(entry => ReadHeader(entry).Case == key.Case && entry.IsTrusted(faultySilos))
-                .ConvertAll(entry => new ListedRecord(ReadHeader(entry), () => Read(entry)));
+            return entries.Where(entry => ReadHeader(entry).Case == key.Case && entry.IsTrusted(faultySilos))
+                .Select(entry => new ListedRecord(ReadHeader(entry), () => Read(entry)));
         }
     }
 
