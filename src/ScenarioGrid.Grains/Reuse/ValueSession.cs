@@ -38,7 +38,8 @@ internal sealed class ValueSession(
                     _listed.Clear();
                 }
 
-                entries = _listed[group] = cluster.Call(scope, group, grain => grain.List(group), ref _waited) ?? [];
+                entries = cluster.Call(scope, group, grain => grain.List(group), ref _waited) ?? [];
+                _listed[group] = entries;
             }
 
             return entries.Where(entry => ReadHeader(entry).Case == key.Case && entry.IsTrusted(faultySilos))
