@@ -90,6 +90,7 @@ internal static class SiloHost
         builder.UseOrleans(silo => ConfigureOrleans(silo, settings, options, features)
             .AddScenarioGrid(catalog, settings.Workers, settings.TimeSliceTimeout)
             .AddDurableCampaigns()
+            .AddValueReuse(settings.Reuse)
             .AddMonitoring(settings.Monitoring with { ClusterRetention = history }));
         builder.Services.AddHostedService(s => ActivatorUtilities.CreateInstance<MembershipMonitor>(
             s, (Func<Exception, Task<bool>>)authProbe.IsAuthenticationFailureAsync));
@@ -103,6 +104,8 @@ internal static class SiloHost
     private static ISiloBuilder ConfigureOrleans(
         ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options, IServerFeatures? features)
     {
+        // Kubernetes hosting needs the name of the pod, so it is configured afterwards.
+        silo.Configure<SiloOptions>(o => o.SiloName = settings.SiloName ?? o.SiloName);
         if (settings.Kubernetes)
         {
             features!.UseKubernetes(silo);

@@ -5,6 +5,7 @@ using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Contracts;
+using ScenarioGrid.Grains.Reuse;
 
 namespace ScenarioGrid.Grains.Execution;
 
@@ -15,11 +16,14 @@ namespace ScenarioGrid.Grains.Execution;
 internal sealed class ScenarioGrain(
     PlanCache plans, ComputePool compute, DivisionPolicy division, PartitionServices services,
     IPathSink? pathValues = null,
-    SimulationStore? store = null) : Grain, IScenarioGrain
+    SimulationStore? store = null, ClusterValues? cluster = null) : Grain, IScenarioGrain
 {
     private Assignment? _assignment;
     private PlanReference? _reference;
     private ScenarioPlan _plan = null!;
+
+    /// <summary>The assignment's use of the cluster's values, or null.</summary>
+    private ValueSession? _values;
 
     /// <summary>The simulated instances. They are kept between assignments, so that their memory is reused.</summary>
     private Instance[]? _instances;
@@ -30,8 +34,11 @@ internal sealed class ScenarioGrain(
     public async Task Begin(PlanReference reference, Assignment assignment)
     {
         _partitioned?.End();
-        _runner = null;
-        if (reference != _reference)
+        DropRunner();
+        _values = assignment.IsVerification ? null : cluster?.Open(reference, assignment.FaultySilos ?? []);
+
+        // The plan of a case may have a stored time grid, which another assignment must not inherit.
+        if (reference != _reference || reference.Case is not null)
         {
             _plan = await plans.GetAsync(reference, SelectStore(reference, assignment));
             _reference = reference;
@@ -50,7 +57,7 @@ internal sealed class ScenarioGrain(
     {
         _partitioned?.End();
         _assignment = null;
-        _runner = null;
+        DropRunner();
         _partitioned = null;
         _instances = null;
         DeactivateOnIdle();
@@ -70,17 +77,19 @@ internal sealed class ScenarioGrain(
         var runner = _runner ??= CreateRunner(assignment);
         var before = runner.PathTicks;
         var seconds = await RunTimeSliceAsync(runner);
+        var sources = _values?.EndTimeSlice();
         var pathTicks = runner.PathTicks - before;
         if (assignment.MayBeDivided && before == 0 && !runner.IsDone && division.IsExpensive(_plan, seconds, pathTicks))
         {
             _assignment = null;
-            _runner = null;
+            DropRunner();
             return new WorkReport([], pathTicks) { IsHandedBack = true };
         }
 
         var results = runner.TakeResults();
         return new WorkReport([.. results.Select(result => result.ToBytes())], pathTicks)
         {
+            ValueSources = sources,
             UnfinishedPathTicks = runner.PathTicks - runner.FinishedPathTicks,
         };
     }
@@ -95,9 +104,14 @@ internal sealed class ScenarioGrain(
         return new CellRunner(_plan, _instances, assignment.Cells, sink) { Store = own };
     }
 
-    /// <summary>Returns the store of a silo on the user's own machine. A verification always simulates.</summary>
+    /// <summary>Returns the store of the cluster or of the user's machine. A verification always simulates.</summary>
     private SimulationStore SelectStore(PlanReference reference, Assignment assignment)
     {
+        if (_values is not null)
+        {
+            return new SimulationStore(_values);
+        }
+
         var own = store is null || assignment.IsVerification ? SimulationStore.None : store;
         return reference.Case is null ? own.Shared : own;
     }
@@ -121,9 +135,15 @@ internal sealed class ScenarioGrain(
             // The abandoned thread may keep using the runner and its instances indefinitely. They must not be reused,
             // either for a new attempt or for other cells of this worker.
             _assignment = null;
-            _runner = null;
+            DropRunner();
             _instances = null;
             throw new GridException(GridErrorCode.Stuck, e.Message, runner.Cell);
         }
+    }
+
+    private void DropRunner()
+    {
+        _values = null;
+        _runner = null;
     }
 }

@@ -39,6 +39,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
     public static Setting Address { get; } = new(
         "address", "127.0.0.1", "address for other silos and Orleans clients; auto: the first non-loopback address");
 
+    public static Setting SiloName { get; } = new(
+        "silo-name", null, "name by which the cluster's status shows this silo if it is lost; default: a random one");
+
     public static Setting SiloPort { get; } = new("silo-port", "11111", "port for other silos; 0: a free one");
 
     public static Setting GatewayPort { get; } = new(
@@ -96,6 +99,9 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "verified-percent", "2",
         "percentage of configurations that two silos compute, in order to detect a faulty silo");
 
+    public static Setting Reuse { get; } = new(
+        "reuse", "1", "0: no campaign uses the paths that its owner's other campaigns have simulated");
+
     public static Setting ConnectionsFile { get; } = new(
         "connections-file", null, "file that names RPC endpoints and webhook targets, readable only by its owner");
 
@@ -147,6 +153,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
         Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
-        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder,
+        EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder, Reuse, SiloName,
     ];
 }
