@@ -188,7 +188,8 @@ internal sealed class DevClusterManager(string folder, Terminal terminal)
             .. ClusterSecretFiles.GetSiloArguments(_files),
             "--cluster-id", state.ClusterId, "--address", "127.0.0.1", "--silo-port", Programs.Format(ports.Silo),
             "--gateway-port", Programs.Format(ports.Gateway), "--http", http.ToString().TrimEnd('/'),
-            "--workers", Programs.Format(workers), .. connections, .. plugins,
+            "--workers", Programs.Format(workers), "--silo-name", $"silo-{Programs.Format(number)}",
+            .. connections, .. plugins,
         ]);
         return new LocalSilo(number, process, ports.Silo, ports.Gateway, http, log);
     }

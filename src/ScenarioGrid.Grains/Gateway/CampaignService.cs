@@ -181,6 +181,7 @@ internal sealed class CampaignService(
                 progress.Sum(tasks => tasks.Ready), progress.Sum(tasks => tasks.Running), now)
             {
                 Lost = lost is null ? [] : await lost.ListAsync(),
+                Left = lost is null ? [] : await lost.ListLeftAsync(),
             };
         });
     }

@@ -126,7 +126,7 @@ public sealed class LocalClusterTests : IAsyncLifetime
 
         killed.Process.Kill();
 
-        await Expect(page.Locator("#lost tbody tr")).ToContainTextAsync([$":{killed.SiloPort}@"]);
+        await Expect(page.Locator("#lost tbody tr")).ToContainTextAsync([$"silo-2 (127.0.0.1:{killed.SiloPort}@"]);
         await Browser.SaveScreenshotAsync(page, "cluster-lost");
         var status = await RunAsync("cluster", "status");
         Assert.Contains("was lost at", status.Error, StringComparison.Ordinal);
@@ -139,6 +139,9 @@ public sealed class LocalClusterTests : IAsyncLifetime
         (await RunAsync("cluster", "up", "--silos", "1")).Expect(ExitCode.Ok);
         Assert.EndsWith("connections.yaml", State.ConnectionsFile, StringComparison.Ordinal);
         Assert.Single((await RunAsync("cluster", "status")).ErrorLines, line => line.Contains("was lost at"));
+        var restarted = await browser.OpenAsync(new Uri(State.Urls[0], "cluster"));
+        await LogInAsync(restarted);
+        await Expect(restarted.Locator("#left tbody tr")).ToHaveCountAsync(2);
     }
 
     [SkippableFact]
