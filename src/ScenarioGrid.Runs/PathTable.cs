@@ -34,7 +34,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
 
     /// <summary>
     /// Returns the values of each measure on every path of a cell's base case. Returns null if the run did not store
-    /// them.
+    /// them all, as in a cell that stopped early.
     /// </summary>
     public static double[][]? ReadBaseCase(RunFolder folder, long cell)
     {
@@ -46,6 +46,7 @@ public sealed class PathTable(RunFolder folder, RunFolder? earlier = null) : IPa
 
         var cases = new PathTable(folder).Read(GetPath(folder, BaseCaseTable, cell));
         return cases is [var baseCase, ..] && !baseCase.Values.Contains(null)
+            && baseCase.Count >= folder.Campaign.Paths
             ? [.. baseCase.Values.OfType<double[]>()]
             : null;
     }

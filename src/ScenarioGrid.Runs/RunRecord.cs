@@ -111,9 +111,12 @@ public abstract class RunRecord(RunManifest manifest, ComponentCatalog catalog)
     /// <summary>Reports a damaged or missing file, once.</summary>
     public void ReportDamage(string file, string problem = "is damaged")
     {
+        var isDerived = IsOfThisVersion
+            && file is RunLayout.Page or RunLayout.Post or RunLayout.Cells or RunLayout.Report;
         if (_warnings.Add(file))
         {
-            Warn($"warning: {Locate(file)} {problem}; {DescribeRepair()}");
+            var remedy = isDerived ? "it is derived from the results instead" : DescribeRepair();
+            Warn($"warning: {Locate(file)} {problem}; {remedy}");
         }
     }
 

@@ -54,7 +54,7 @@ public sealed record ComparedMeasure(
     {
         if (!difference.IsMaterial)
         {
-            return Selection.Change.NotSignificant;
+            return difference.IsSignificant ? Selection.Change.Small : Selection.Change.NotSignificant;
         }
 
         if (isLowerBetter is null)

@@ -41,7 +41,8 @@ internal sealed class GridExplanation
     public static GridSummary? Summarise(DecisionState state, GridTable? swept, RunAssessment assessment)
     {
         var grid = state.Grid;
-        if (state.Campaign.Limits.Count == 0 || grid.SweptAxes.Count < 2 || grid.SweptCount < grid.DesignCount)
+        var varied = grid.SweptAxes.Count(axis => !axis.HasOneValue);
+        if (state.Campaign.Limits.Count == 0 || varied < 2 || grid.SweptCount < grid.DesignCount)
         {
             return null;
         }
@@ -107,7 +108,7 @@ internal sealed class GridExplanation
             _levels.Sort(axis, [.. sums.Zip(counts, (sum, count) => sum / count)]);
         }
 
-        var search = new LargestBox(_levels, _hasSought);
+        var search = new LargestBox(_levels, _hasSought, FindAnchor());
         if (search.Find() is not { } box)
         {
             return null;
@@ -123,6 +124,14 @@ internal sealed class GridExplanation
             _sought == Verdict.Fail, size, examined.Count,
             examined.Count(cell => assessment.GetVerdict(cell).Status == RunStatus.Pass),
             [.. box.Select(Describe).OfType<SettingRange>()]);
+    }
+
+    /// <summary>Returns the row of the chosen configuration, or null unless it can be part of the region.</summary>
+    private int? FindAnchor()
+    {
+        var chosen = _state.Evidence.IsPending ? null : _state.Frontier.Recommendation?.Cell;
+        var row = chosen is null ? -1 : Array.BinarySearch(_table.Cells, (int)chosen.Index);
+        return row >= 0 && _hasSought[row] ? row : null;
     }
 
     private bool IsChoice(int axis) => _state.Grid.Axes[axis].Unit is null;

@@ -16,4 +16,7 @@ public sealed record DiagnosticResults(
 
     /// <summary>The losses without stress in the assessed cells, or null if they were not simulated.</summary>
     public IReadOnlyList<CalmLoss>? CalmLosses { get; init; }
+
+    /// <summary>The changes that help a failing configuration, with the largest effect on each limit first.</summary>
+    public IReadOnlyList<InputEffect> Remedies { get; init; } = [];
 }

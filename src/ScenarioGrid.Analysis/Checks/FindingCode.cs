@@ -534,4 +534,10 @@ public enum FindingCode
     /// <summary>A plug-in lacks a port that a check needs.</summary>
     /// <remarks>Subject: instance and port. Parent: the stress case, if any.</remarks>
     PortMissing,
+
+    /// <summary>The rule by which the recommended configuration was chosen among those that meet the limits.</summary>
+    Chosen,
+
+    /// <summary>Some configurations meet the limits, but did not face every check. The command checks one.</summary>
+    HoldsSoFar,
 }

@@ -152,7 +152,8 @@ public sealed class SweepDecision
         }
 
         var state = GetState(evidence);
-        return evidence with { Reruns = DiagnosticReruns.Run(state.Campaign, state.Frontier, runner) };
+        var reruns = DiagnosticReruns.Run(state.Campaign, state.Frontier, runner);
+        return evidence with { Reruns = reruns with { Remedies = RemedySearch.Run(state, runner) } };
     }
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>

@@ -20,6 +20,9 @@ public readonly record struct Difference(Estimate From, Estimate To, Estimate Es
     public double Error =>
         Estimate.StandardError + Math.Max(GetHalfMargin(From.Value, UpperBound), GetHalfMargin(To.Value, UpperBound));
 
+    /// <summary>True if the confidence interval of the difference excludes zero, however small it is.</summary>
+    public bool IsSignificant => Estimate.Low > 0 || Estimate.High < 0;
+
     /// <summary>True if the paths support the comparison, and it <see cref="ExceedsError"/>.</summary>
     public bool IsMaterial => IsSupported(From, To) && ExceedsError;
 

@@ -12,11 +12,14 @@ public enum Change
     /// <summary>A deterioration that is large enough to matter.</summary>
     Worse,
 
-    /// <summary>The difference is within sampling error, or too small to affect a choice.</summary>
+    /// <summary>The difference is within sampling error.</summary>
     NotSignificant,
 
     /// <summary>A material difference in a result that has no preferred direction.</summary>
     Different,
+
+    /// <summary>A difference that is significant, but too small to affect a choice.</summary>
+    Small,
 }
 
 /// <summary>The change of one objective from a reference cell to another cell.</summary>
@@ -34,7 +37,7 @@ public sealed record ObjectiveChange(string Measure, double From, double To, Est
 
     private static ObjectiveChange Create(Objective objective, Difference difference)
     {
-        var change = Change.NotSignificant;
+        var change = difference.IsSignificant ? Change.Small : Change.NotSignificant;
         if (difference.IsMaterial && objective.IsReportOnly)
         {
             change = Change.Different;

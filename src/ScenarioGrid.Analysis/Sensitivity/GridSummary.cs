@@ -13,6 +13,7 @@ public sealed record GridSummary(long Cells, long Meeting, long Undecided, long 
 
     /// <summary>The largest region that meets the limits or, among circumstances, breaches them. It may be null.
     /// </summary>
+    /// <remarks>It contains the chosen configuration, if that is part of the grid and meets the limits.</remarks>
     public GridRegion? Region { get; init; }
 
     /// <summary>The effect of each swept setting, in the order of the sweep.</summary>
@@ -29,7 +30,12 @@ public sealed record GridSummary(long Cells, long Meeting, long Undecided, long 
 /// <param name="Passing">The number of them that have passed every check.</param>
 /// <param name="Ranges">The settings that are restricted. The others may have any swept value.</param>
 public sealed record GridRegion(
-    bool IsBreaching, long Cells, long Checked, long Passing, IReadOnlyList<SettingRange> Ranges);
+    bool IsBreaching, long Cells, long Checked, long Passing, IReadOnlyList<SettingRange> Ranges)
+{
+    /// <summary>Returns true if the settings of a configuration are within all ranges.</summary>
+    public bool Contains(double[] settings) => Ranges.All(range => settings[range.Parameter] is var value
+        && (range.Choices?.Contains(value) ?? !(value < range.From || value > range.To)));
+}
 
 /// <summary>The values that a setting has in a region.</summary>
 /// <param name="Parameter">The position of the setting in the sweep.</param>

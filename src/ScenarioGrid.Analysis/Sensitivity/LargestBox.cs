@@ -8,7 +8,8 @@ namespace ScenarioGrid.Analysis.Sensitivity;
 /// </remarks>
 /// <param name="levels">The settings of the cells.</param>
 /// <param name="isWanted">True for each cell that the box may contain.</param>
-internal sealed class LargestBox(SettingLevels levels, bool[] isWanted)
+/// <param name="anchor">A wanted cell that the box must contain, or null.</param>
+internal sealed class LargestBox(SettingLevels levels, bool[] isWanted, int? anchor = null)
 {
     /// <summary>The number of settings that are read before the search ends. That takes about half a second.</summary>
     private const long MaxWork = 100_000_000;
@@ -112,7 +113,8 @@ internal sealed class LargestBox(SettingLevels levels, bool[] isWanted)
             cuts.Add(new(axis, range with { First = level + 1 }, wanted.Length - below[axis][level - range.First + 1]));
         }
 
-        return cuts.OrderByDescending(cut => cut.Kept);
+        return cuts.Where(cut => anchor is not { } row || cut.Range.Contains(levels.Of[cut.Axis][row]))
+            .OrderByDescending(cut => cut.Kept);
     }
 
     /// <summary>Returns the number of cells below each level of a range, followed by the number of all.</summary>

@@ -29,13 +29,9 @@ internal sealed class InterimSummary(RemoteCluster cluster, Terminal terminal)
         }
 
         var record = await ClusterRecord.OpenAsync(cluster, status);
-        if (await record.TryAnalyseAsync() is { Assessment.Grid: { } grid } run)
+        foreach (var line in await record.TryAnalyseAsync() is { } run ? GridText.ListLines(run) : [])
         {
-            VariedParameter[] settings = [.. run.Grid.Axes.Select(axis => new VariedParameter(axis))];
-            foreach (var row in new GridText(grid, settings, Metric.FromLimits(run.Campaign)).Rows)
-            {
-                terminal.WriteMessage($"{row.Label}: {string.Join(" · ", row.Take(2).Items.Select(i => i.Text))}");
-            }
+            terminal.WriteMessage(line);
         }
 
         _shown = status.Done;

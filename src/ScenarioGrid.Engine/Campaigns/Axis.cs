@@ -133,6 +133,9 @@ public sealed record Axis
     /// <summary>True if one of the listed levels is <c>none</c>, so the levels cannot be interpolated.</summary>
     public bool HasNoneLevel => ListedLevels is not null && ListedLevels.Contains(Quantity.None);
 
+    /// <summary>True if a single level is listed, so that the axis fixes its setting.</summary>
+    public bool HasOneValue => ListedLevels is [_];
+
     /// <summary>Lowest and highest value in any configuration.</summary>
     public (double Low, double High) Bounds
     {

@@ -24,6 +24,11 @@ public static class QuantityFormat
             return Text(value, unit);
         }
 
+        if (suffix.Suffix is ['U', 'S', 'D', '/', .. var period])
+        {
+            return $"{Text(Divide(value, suffix.Factor), Usd.Info)}/{period}";
+        }
+
         var space = char.IsLetter(suffix.Suffix[0]) && suffix.Suffix.Length == 1 ? "" : " ";
         return Number(Divide(value, suffix.Factor)) + space + suffix.Suffix;
     }

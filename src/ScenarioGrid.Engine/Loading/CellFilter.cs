@@ -81,7 +81,7 @@ public static class CellFilter
         var levels = new List<int>();
         foreach (var text in wanted.Split(',', StringSplitOptions.TrimEntries))
         {
-            var value = axis.Unit is null ? null : Read(axis, text);
+            var value = axis.Unit is null ? null : Read(text, axis.Unit);
             var level = Enumerable.Range(0, axis.Levels).FirstOrDefault(
                 l => axis.LevelLabels?[l] == text || (value is { } number && Axis.IsSame(number, axis.Value(l))), -1);
             if (level < 0)
@@ -106,16 +106,18 @@ public static class CellFilter
     public static string FormatExactly(Axis axis, double value)
     {
         var label = axis.FormatValue(value);
-        if (axis.Unit is null || Read(axis, label) == value)
+        if (axis.Unit is null || Read(label, axis.Unit) == value)
         {
             return label;
         }
 
-        var plain = value.ToString("R", CultureInfo.InvariantCulture);
-        return axis.Unit!.AllowsNoSuffix ? plain : $"{plain} {axis.Unit.Suffixes.First(a => a.Factor == 1).Suffix}";
+        var digits = QuantityFormat.Divide(value, axis.Suffix.Factor).ToString("R", CultureInfo.InvariantCulture);
+        var written = $"{digits} {axis.Suffix.Suffix}".TrimEnd();
+        return Read(written, axis.Unit) == value ? written : QuantityFormat.Exact(value, axis.Unit);
     }
 
-    private static double? Read(Axis axis, string text)
+    /// <summary>Reads a value as a campaign file writes it. Returns null if the text is no such value.</summary>
+    public static double? Read(string text, UnitInfo unit)
     {
         if (text == Quantity.NoneText)
         {
@@ -123,6 +125,6 @@ public static class CellFilter
         }
 
         var scalar = new SpecScalar(null, "", "--cells", line: 1, column: 1, text, isPlain: true, textColumn: 0);
-        return new ValueReader(new DiagnosticBag()).ReadQuantity(scalar, axis.Name, axis.Unit!, out _);
+        return new ValueReader(new DiagnosticBag()).ReadQuantity(scalar, "the value", unit, out _);
     }
 }

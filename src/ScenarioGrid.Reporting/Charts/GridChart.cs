@@ -16,7 +16,8 @@ internal static class GridChart
         }
 
         var verb = region.IsBreaching ? "breach a limit" : "meet the limits";
-        var plots = grid.Settings.Zip(summary.Parameters).OrderByDescending(pair => pair.First.Share)
+        var plots = grid.Settings.Zip(summary.Parameters).Where(pair => !pair.Second.Axis.HasOneValue)
+            .OrderByDescending(pair => pair.First.Share)
             .Select(pair => CreatePlot(pair.First, pair.Second, verb));
         var scope = grid.Done < grid.Cells ? $"{grid.Done:N0} of {grid.Cells:N0}" : $"all {grid.Cells:N0}";
         var caption = $"Over {scope} configurations, before the checks. A flat line means no effect by itself.";
@@ -36,9 +37,11 @@ internal static class GridChart
             };
 
         ChartPoint[] points = [.. effect.Levels.Select(CreatePoint)];
-        var ends = new[] { 0, points.Length - 1 }.Distinct()
-            .Select(end => new AxisMark(points[end].X, parameter.Format(effect.Levels[end].Value)));
-        var x = new ChartAxis(parameter.Label) { Ticks = [.. ends], Min = -0.2, Max = 1.2 };
+
+        // Where labels would collide, the chart keeps the earlier one.
+        var ticks = new[] { 0, points.Length - 1 }.Union(Enumerable.Range(0, points.Length))
+            .Select(level => new AxisMark(points[level].X, parameter.Format(effect.Levels[level].Value)));
+        var x = new ChartAxis(parameter.Label) { Ticks = [.. ticks], Min = -0.12, Max = 1.12 };
         var series = new ChartSeries("Configurations", SeriesStyle.ConnectedPoints, ChartColour.Accent, points);
         return new CartesianPlot(x, ChartAxis.Create("Configurations", Fraction.Info, [1]), [series])
         {

@@ -19,7 +19,8 @@ internal static class ParallelChart
             [.. columns.Select(column => column.Place(c))], PlottedSweep.GetColour(c), c == sweep.Reported,
             sweep.Describe(c)));
         var legend = sweep.Limits.Count > 0 ? "Red lines fail, and the thick one" : "The thick line";
-        var caption = $"{sweep.DescribeSample(sample.Count)}. {legend} is reported. Drag along an axis to filter.";
+        var caption = $"{sweep.DescribeSample(sample.Count)}. {legend} is reported. "
+            + "With a mouse, drag along an axis to filter.";
         var plot = new ParallelPlot([.. columns.Select(column => column.Axis)], [.. lines]);
         return new Chart("parallel", "Parameters and results together", caption, [plot]);
     }

@@ -13,11 +13,13 @@ public static class CampaignComparison
     private const int MaxLevelsListed = 8;
 
     /// <summary>Returns the settings that differ.</summary>
-    public static IReadOnlyList<SettingDifference> Compare(KnownSettings from, KnownSettings to) =>
-    [
-        .. CompareScenarios(from, to, settings => settings.Scenario, settings => settings.Scenario),
-        .. CompareQuestions(from, to),
-    ];
+    public static IReadOnlyList<SettingDifference> Compare(KnownSettings from, KnownSettings to)
+    {
+        var scenario = CompareScenarios(from, to, settings => settings.Scenario, settings => settings.Scenario)
+            .Select(own => own with { From = from.Describe(own.Name, own.From), To = to.Describe(own.Name, own.To) })
+            .Where(setting => setting.From != setting.To);
+        return [.. scenario.Select(setting => setting.ToDailyFlows()), .. CompareQuestions(from, to)];
+    }
 
     /// <summary>Returns the differences in the scenario, after a function has adjusted each side.</summary>
     internal static List<SettingDifference> CompareScenarios(

@@ -24,7 +24,12 @@ public sealed record CellComparison(IReadOnlyList<SettingDifference> Settings, C
     {
         var settings = CampaignComparison.CompareScenarios(
             fromRun, toRun, run => SettingsText.Format(run, from), run => SettingsText.Format(run, to));
+        var swept = from.Columns.Grid.Axes.Concat(to.Columns.Grid.Axes).ToLookup(axis => axis.Name);
+        settings.RemoveAll(setting => swept[setting.Name].ToList() is [{ Unit: { } unit }, ..] axes
+            && setting.IsRespelling(unit, isRounded: axes.Count == 1));
+
         var assessment = ChangeAssessment.Compute(from, to, limits, haveSameSettings: settings.Count == 0);
-        return new CellComparison([.. settings, .. CampaignComparison.CompareQuestions(fromRun, toRun)], assessment);
+        var questions = CampaignComparison.CompareQuestions(fromRun, toRun);
+        return new CellComparison([.. settings.Select(setting => setting.ToDailyFlows()), .. questions], assessment);
     }
 }

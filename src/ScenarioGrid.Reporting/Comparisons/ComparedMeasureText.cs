@@ -29,6 +29,7 @@ public static class ComparedMeasureText
             { Difference.StandardError: double.PositiveInfinity } => "too few paths",
             { Change: Change.Better } => "better",
             { Change: Change.Worse } => "worse",
+            { Change: Change.Small } => "small",
             { Change: Change.NotSignificant } => "not significant",
             _ => "differs",
         };

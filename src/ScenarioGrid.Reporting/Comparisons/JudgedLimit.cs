@@ -13,8 +13,8 @@ namespace ScenarioGrid.Reporting.Comparisons;
 /// <param name="Column">The limit.</param>
 /// <param name="Unit">The unit of its figure.</param>
 /// <param name="Figure">The deciding figure, or null if the run's report does not have the configuration.</param>
-/// <param name="Reason">The verdict of the limit. One that is met is no pass while a check of its cell is open.</param>
-public sealed record JudgedLimit(CriterionColumn Column, UnitInfo Unit, StoredLimit? Figure, StatusReason Reason)
+/// <param name="CellReason">The reason for the status of the whole configuration.</param>
+public sealed record JudgedLimit(CriterionColumn Column, UnitInfo Unit, StoredLimit? Figure, StatusReason CellReason)
 {
     /// <summary>The condition, such as "&lt; $16M".</summary>
     public string Condition => $"{Column.Symbol} {Figures.FormatExact(Column.Limit!.Value, Unit)}";
@@ -39,14 +39,27 @@ public sealed record JudgedLimit(CriterionColumn Column, UnitInfo Unit, StoredLi
     {
         get
         {
-            var source = Enum.GetValues<ReadingSource>().FirstOrDefault(s => JsonValues.ToCode(s) == Figure?.Source);
-            var reading = Reading.Missing with { Source = source, StressCaseLabel = Figure?.StressCase };
+            var reading = Reading.Missing with { Source = Source, StressCaseLabel = Figure?.StressCase };
             return Figure is null ? "" : SettingLabels.ToLowerCase(ReadingText.NameCase(reading));
         }
     }
 
     /// <summary>The verdict in words, or an empty text without a figure.</summary>
-    public TextValue VerdictText => Figure is null ? "" : VerdictWords.FromReason(Reason).ToTextValue();
+    /// <remarks>A limit that is met is no pass while a check of its configuration is open.</remarks>
+    public TextValue VerdictText => Figure switch
+    {
+        null => "",
+        { Mark: Verdict.Pass } when !IsDecided => new TextValue("met", Verdict.Pass),
+        _ => VerdictWords.FromReason(Judge(Figure.Mark)).ToTextValue(),
+    };
+
+    /// <summary>The status of the whole configuration in words.</summary>
+    public TextValue CellText => VerdictWords.FromReason(CellReason).ToTextValue();
+
+    private bool IsDecided => CellReason.GetStatus() is RunStatus.Pass or RunStatus.Fail;
+
+    private ReadingSource Source =>
+        Enum.GetValues<ReadingSource>().FirstOrDefault(source => JsonValues.ToCode(source) == Figure?.Source);
 
     /// <summary>Returns the limits of a configuration.</summary>
     public static IReadOnlyList<JudgedLimit> List(ComparedCell cell, StoredReport? report)
@@ -54,7 +67,7 @@ public sealed record JudgedLimit(CriterionColumn Column, UnitInfo Unit, StoredLi
         var figures = report?.ListLimits(cell.Result.Cell) ?? [];
         var reason = report?.ListReasons().GetValueOrDefault(cell.Result.Cell) ?? StatusReason.Unfinished;
         JudgedLimit Create(CriterionColumn limit, StoredLimit? figure) =>
-            new(limit, cell.Columns.GetUnit(limit.Measure, limit.Statistic), figure, Judge(figure?.Mark, reason));
+            new(limit, cell.Columns.GetUnit(limit.Measure, limit.Statistic), figure, reason);
         return [.. cell.Columns.Limits.Select((limit, index) => Create(limit, figures.ElementAtOrDefault(index)))];
     }
 
@@ -77,18 +90,13 @@ public sealed record JudgedLimit(CriterionColumn Column, UnitInfo Unit, StoredLi
         }
     }
 
-    private static StatusReason Judge(Verdict? mark, StatusReason cell)
+    private StatusReason Judge(Verdict? mark) => mark switch
     {
-        var isDecided = cell.GetStatus() is RunStatus.Pass or RunStatus.Fail;
-        return mark switch
-        {
-            Verdict.Fail => StatusReason.Breach,
-            _ when !isDecided => cell,
-            Verdict.Pass => StatusReason.Checked,
-            Verdict.Undecided => StatusReason.Inconclusive,
-            _ => StatusReason.NotChecked,
-        };
-    }
+        Verdict.Fail => StatusReason.Breach,
+        Verdict.Pass => StatusReason.Checked,
+        Verdict.Undecided when IsDecided || Source <= ReadingSource.Tactic => StatusReason.Inconclusive,
+        _ => IsDecided ? StatusReason.NotChecked : CellReason,
+    };
 }
 
 /// <summary>The limits of two configurations on one figure.</summary>

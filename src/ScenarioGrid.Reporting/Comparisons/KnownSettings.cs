@@ -11,4 +11,8 @@ public sealed record KnownSettings(RunSettings? Stored, string? CampaignText)
     /// <summary>The stored settings or, without them, the stated ones. Today's defaults never replace a run's own.
     /// </summary>
     public RunSettings Fullest => Stored ?? Stated!;
+
+    /// <summary>Returns the value of a setting, or "swept" for a default that the sweep replaces.</summary>
+    internal string? Describe(string name, string? value) =>
+        Fullest.Questions.ContainsKey(name) && Stated?.Scenario.ContainsKey(name) != true ? "swept" : value;
 }

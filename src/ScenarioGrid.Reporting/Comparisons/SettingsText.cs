@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
@@ -74,6 +75,17 @@ public static class SettingsText
         }
 
         return settings;
+    }
+
+    /// <summary>Rewrites a stored flow such as "277.8 USD/s" as "24M USD/d". Any other text stays.</summary>
+    /// <remarks>Runs store their flows per second, so that those of all releases can be compared.</remarks>
+    public static string ToDailyFlow(string text)
+    {
+        // The conversion leaves three reliable digits of the stored four.
+        const int Digits = 3;
+        return text.EndsWith(" USD/s", StringComparison.Ordinal) && CellFilter.Read(text, UsdPerSecond.Info) is { } flow
+            ? $"{QuantityFormat.Text(QuantityFormat.Rounded(flow * TimeSpan.SecondsPerDay, Digits), Usd.Info)}/d"
+            : text;
     }
 
     private static void Add(

@@ -1,8 +1,6 @@
-using System.Reflection;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -113,7 +111,7 @@ internal sealed class FailureAdvice(ReportData data, RunSummary summary, Configu
             : $"Set or lower {cap} to bound new loans against it, or raise the limit to accept this loss.";
     }
 
-    /// <summary>Names the deciding stress case, and the parameters behind the limit that the sweep does not vary.
+    /// <summary>Names the deciding stress case, and the changes of unexplored inputs that were found to help.
     /// </summary>
     private string SuggestInputs()
     {
@@ -121,34 +119,16 @@ internal sealed class FailureAdvice(ReportData data, RunSummary summary, Configu
         var cause = _reading.StressCaseLabel is { } label && scenario?.Mark == Verdict.Pass
             ? $"It holds in the scenario, but not in the stress case {Prose.Quote(label)}. "
             : "";
-        var campaign = data.Campaign;
-        var measures = campaign.GetTerms(campaign.Limits[index]).DefaultIfEmpty(_limit.Measure);
-        var owners = measures.Select(term => campaign.Instances.ElementAtOrDefault(campaign.Measures[term].Instance));
-        var names = owners.OfType<InstanceSpec>().SelectMany(ListParameters).Distinct()
-            .Where(name => !IsExplored(name)).Take(MaxParameters).ToList();
-        return cause + (names.Count == 0 ? "Vary other parameters." : $"Try varying {Prose.List(names)}.");
+        var remedies = (data.Outcome.Evidence.Reruns?.Remedies ?? [])
+            .Where(remedy => remedy.Cell == failing.Cell && remedy.Limit == index && !IsExplored(remedy.Key));
+        var changes = remedies.Take(MaxParameters)
+            .Select(remedy => $"a {(remedy.IsHigher ? "higher" : "lower")} {remedy.Key}").ToList();
+        return cause + (changes.Count == 0 ? "Vary other parameters." : $"Try {string.Join(" or ", changes)}.");
     }
 
     /// <summary>Returns true if the run has tested several values of a parameter.</summary>
     private bool IsExplored(string name) => data.Axes.Index().Any(axis => axis.Item.Sets(name)
         && (axis.Item.Levels > 1 || Others.Any(other => other.Settings[axis.Index] != failing.Settings[axis.Index])));
-
-    /// <summary>Returns the main quantities that have an effect, and that the file sets or that govern risk.</summary>
-    private IEnumerable<string> ListParameters(InstanceSpec instance)
-    {
-        var kind = instance.Kind;
-        var unused = kind.GetInactive(instance.Values).Concat(kind.GetOverridden(instance.Values));
-        var main = (kind.Type.GetCustomAttribute<MainParametersAttribute>()?.Names ?? [])
-            .Except(unused.Select(entry => entry.Parameter));
-        var quantities = kind.Parameters.IntersectBy(main, parameter => parameter.Name)
-            .Where(parameter => parameter is { ExclusionReason: null, Choices: null, IsSwitch: false });
-        bool IsStated(string name) =>
-            instance.WrittenParameters.Contains(name) || data.Axes.Any(axis => axis.Sets($"{instance.Name}.{name}"));
-
-        return quantities.Where(parameter => parameter.RiskTerm is not null || IsStated(parameter.Name))
-            .OrderBy(parameter => (!IsStated(parameter.Name), parameter.RiskTerm is null))
-            .Select(parameter => $"{instance.Name}.{parameter.Name}");
-    }
 
     private string Name(ConfigurationSummary other) => SettingLabels.ToLowerCase(
         DecisionTemplates.NameDifferences(summary, data.FindCell(other.Cell)!, data.FindCell(failing.Cell)!));

@@ -36,6 +36,7 @@ public static class SummaryFindings
         if (cell is not null && summary.Reported is { } reported)
         {
             findings.AddRange(new DecisionCaveats(data, summary, cell, reported.Configuration).List());
+            caveats.AddRange(new ChoiceFindings(data, summary).List());
             caveats.AddRange(reader.Horizon.Exists ? [DescribeCut(summary, reader.Horizon)] : []);
             var hasRoutes = data.Exposures.Get(cell.Index).Routes.Count > 0;
             checks.AddRange(CheckState.List(data.Outcome, cell.WithoutInherited ?? cell, hasRoutes));

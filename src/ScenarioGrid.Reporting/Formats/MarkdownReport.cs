@@ -19,7 +19,7 @@ internal sealed partial class MarkdownReport : ReportFormat
     {
         const string Opening = "These are model results for the scenario below, not a forecast. A limit with ✓ holds "
             + "at 95% confidence, one with ✗ is breached, and one with ? is open. The last column names the worst "
-            + "tested case, with its figure if the row shows another.";
+            + "tested case.";
         var summary = data.Summarise();
         var screen = new SummaryScreen(summary);
         var evidence = new EvidenceBlocks(data);

@@ -89,11 +89,9 @@ public sealed class TerminalSummary(ReportData data)
     {
         StyledText[] gap = budget.HasGaps && _screen.Rows.Count > 0 ? [""] : [];
         List<StyledText> lines = [.. LayOutHead(budget), .. gap, .. LayOutTable(budget), .. gap];
-        var stressed = _screen.Rows.Where(row => row.Readings.Append(row.Worst).Any(reading =>
+        var stressed = _screen.Rows.Where(row => row.Readings.Any(reading =>
             reading is { StressCase: not null } or { Source: not (ReadingSource.Simulation or ReadingSource.Exact) }));
-        static string Name(MetricRow row) =>
-            row.WorstFigure.Length == 0 ? row.Metric.ShortLabel : $"{row.Metric.ShortLabel} ({row.WorstFigure})";
-        var cases = stressed.GroupBy(row => SettingLabels.ToLowerCase(row.CaseName), Name)
+        var cases = stressed.GroupBy(row => SettingLabels.ToLowerCase(row.Case), row => row.Metric.ShortLabel)
             .Select(alike => Prose.Capitalise($"{Prose.List(alike.Distinct())}: {alike.Key}"));
         lines.AddRange(LayOut(new LabelledRow("Worst case", [.. cases]), budget.Findings));
 

@@ -55,6 +55,15 @@ public sealed class RunViews(RunRecord record)
     public async Task<StoredReport?> FindReportAsync() => await record.ReadReportAsync()
         ?? (await RenderAsync(RunLayout.Report) is { } file ? StoredReport.Parse(file.ToBytes()) : null);
 
+    /// <summary>Returns the configuration that the reports chose, or else the only one, or null.</summary>
+    public async Task<long?> FindChosenCellAsync() =>
+        (await FindReportAsync())?.ChosenCell ?? ((await record.GetColumnsAsync()).Grid.Count == 1 ? 0 : null);
+
+    /// <summary>Returns the configuration that stands for the run in a comparison: today's, or else the chosen one.
+    /// </summary>
+    public async Task<long?> FindDefaultCellAsync() =>
+        (await record.GetColumnsAsync()).Sweep.Current ?? await FindChosenCellAsync();
+
     /// <summary>Returns the settings of the run.</summary>
     /// <exception cref="RunFolderException">It has stored none, and its campaign file is missing or was changed.
     /// </exception>

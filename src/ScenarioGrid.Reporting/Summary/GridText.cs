@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Sensitivity;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -15,6 +16,20 @@ public sealed class GridText(GridSummary grid, IReadOnlyList<VariedParameter> pa
         .. new[] { DescribeRegion(), DescribeSettings(), DescribeLimits() }.Where(row => row.Items.Count > 0),
     ];
 
+    /// <summary>The configuration that the run recommends, or null.</summary>
+    public ConfigurationSummary? Recommended { get; init; }
+
+    /// <summary>Returns one short line for each row about a run that may be unfinished. A run without a grid has none.
+    /// </summary>
+    public static IEnumerable<string> ListLines(RunOutcome run)
+    {
+        VariedParameter[] settings = [.. run.Grid.Axes.Select(axis => new VariedParameter(axis))];
+        var rows = run.Assessment.Grid is { } summary
+            ? new GridText(summary, settings, Metric.FromLimits(run.Campaign)).Rows
+            : [];
+        return rows.Select(row => $"{row.Label}: {string.Join(" · ", row.Take(2).Items.Select(item => item.Text))}");
+    }
+
     private static string Format(long count) => FormattableString.Invariant($"{count:N0}");
 
     private static string FormatShare(double share) => FormattableString.Invariant($"{share * 100:0}%");
@@ -31,14 +46,20 @@ public sealed class GridText(GridSummary grid, IReadOnlyList<VariedParameter> pa
             return new LabelledRow("Grid", [counts]);
         }
 
-        var ranges = string.Join(", ", region.Ranges.Select(Describe).DefaultIfEmpty("Any settings"));
+        var single = parameters.Where(parameter => parameter.Axis is { IsSwept: true, HasOneValue: true })
+            .Select(parameter => $"{parameter.Label} {parameter.Quote(parameter.Axis.Value(0))}");
+        var varied = region.Ranges.Select(Describe).DefaultIfEmpty("All swept values");
+        var ranges = string.Join(", ", varied.Concat(single));
         var checks = region.Checked == 0
             ? "none checked"
             : $"{Format(region.Checked)} checked, {Format(region.Passing)} passing";
         var size = Prose.Count(region.Cells, "configuration");
+        var outside = Recommended is { } chosen && !region.Contains(chosen.Settings)
+            ? "; the recommended one is not among them"
+            : "";
         return isBreaking
             ? new LabelledRow("Breaks at", [$"{ranges} ({size}). In all, {counts}"])
-            : new LabelledRow("Within limits", [$"{ranges} ({size}; {checks}). In all, {counts}"]);
+            : new LabelledRow("Within limits", [$"{ranges} ({size}; {checks}{outside}). In all, {counts}"]);
     }
 
     private string Describe(SettingRange range)
@@ -57,7 +78,8 @@ public sealed class GridText(GridSummary grid, IReadOnlyList<VariedParameter> pa
 
     private LabelledRow DescribeSettings()
     {
-        var settings = grid.Settings.Zip(parameters, (effect, parameter) => (Effect: effect, parameter.Label)).ToList();
+        var settings = grid.Settings.Zip(parameters).Where(pair => !pair.Second.Axis.HasOneValue)
+            .Select(pair => (Effect: pair.First, pair.Second.Label)).ToList();
         var deciding = settings.Where(setting => setting.Effect.Matters).OrderByDescending(s => s.Effect.Share)
             .Select(setting => $"{setting.Label} {FormatShare(setting.Effect.Share)}").ToList();
         var idle = settings.Where(setting => !setting.Effect.Matters).Select(setting => setting.Label).ToList();

@@ -6,7 +6,7 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <summary>The row in which a finding appears, in the order of the screen.</summary>
 public enum FindingTopic
 {
-    /// <summary>The reason why a proposal passes beside a breach.</summary>
+    /// <summary>The reason for the choice, or why a proposal passes beside a breach.</summary>
     Why,
 
     /// <summary>A question that keeps the run from passing or from being relied on.</summary>

@@ -29,8 +29,8 @@ internal sealed class LimitReader(ReportData data)
     /// <summary>Returns the figures of each limit, starting with that of the scenario.</summary>
     public List<Reading>[] ReadCases(EvaluatedCell cell)
     {
-        var results = LimitResult.List(data.Campaign, cell, data.Results[cell.Index], hasAllMedians: true)
-            .Where(result => IsTelling(cell, result)).ToLookup(result => result.Limit);
+        var listed = LimitResult.List(data.Campaign, cell, data.Results[cell.Index], hasAllMedians: true);
+        var results = listed.Where(result => IsTelling(cell, result, listed)).ToLookup(result => result.Limit);
         List<Reading> ReadLimit(int limit)
         {
             Reading[] all = [.. results[limit].Select(Read), .. ComputeSkipped(cell, limit)];
@@ -50,9 +50,13 @@ internal sealed class LimitReader(ReportData data)
     public Reading FindWorst(EvaluatedCell cell, List<Reading> cases)
     {
         var comparable = cases.Where(reading => reading is { IsComparable: true, IsForComparison: false });
-        var worst = comparable.OrderBy(reading => reading.Slack).First();
+        var tightest = comparable.OrderBy(reading => reading.Slack).First();
+
+        // A figure that differs only by rounding ties, and a tie goes to the scenario.
+        var worst = comparable.First(reading => reading == tightest
+            || (reading.Mark == tightest.Mark && Axis.IsSame(reading.Value, tightest.Value)));
         var isExact = worst.Source == ReadingSource.Exact;
-        var isConstant = cases.TrueForAll(reading => reading.Value == worst.Value);
+        var isConstant = cases.TrueForAll(reading => Axis.IsSame(reading.Value, worst.Value));
         var knownCases = StressCases.Count(stressCase => !isConstant || stressCase.Settings is not null);
         var isPartial = cell.StressCases.Count < StressCases.Count && !(isExact && cases.Count > knownCases);
         var isOpen = isPartial || (cell.IsStopped && !isExact);
@@ -115,20 +119,28 @@ internal sealed class LimitReader(ReportData data)
 
     /// <summary>Returns false for the result of a tactic that says nothing about a limit.</summary>
     /// <remarks>
-    /// The limit can apply in a case without the attack. And a tactic that breaks one limit gets no more paths, so it
-    /// leaves the others undecided.
+    /// The limit can apply in a case without the attack, where the tactic's figure differs only by its paths. And a
+    /// tactic that breaks one limit gets no more paths, so it leaves the others undecided.
     /// </remarks>
-    private bool IsTelling(EvaluatedCell cell, LimitResult result)
+    private bool IsTelling(EvaluatedCell cell, LimitResult result, List<LimitResult> all)
     {
-        if (result is not { Attack: { } attack, Outcome.Margin: >= 0, Verdict: not Verdict.Fail })
+        if (result.Attack is not { } attack)
         {
             return true;
         }
 
         var campaign = data.Campaign;
-        return result.Verdict == Verdict.Pass
-            ? campaign.GetCases(campaign.Limits[result.Limit].Measure).Any(i => campaign.NamedCases[i].Includes(attack))
-            : AttackConstraints.FindWorst(cell.AttackCases, result.StressCase)?.Verdict != Verdict.Fail;
+        var cases = campaign.GetCases(campaign.Limits[result.Limit].Measure);
+        bool IsRepeated(LimitResult stated) => stated.Attack is null && stated.Limit == result.Limit
+            && stated.StressCase == result.StressCase && stated.Verdict == result.Verdict;
+        if (!cases.Any(index => campaign.NamedCases[index].Includes(attack))
+            && (result.Verdict == Verdict.Pass || all.Exists(IsRepeated)))
+        {
+            return false;
+        }
+
+        return result is not { Verdict: Verdict.Undecided, Outcome.Margin: >= 0 }
+            || AttackConstraints.FindWorst(cell.AttackCases, result.StressCase)?.Verdict != Verdict.Fail;
     }
 
     private Reading WithholdPass(Reading reading) =>

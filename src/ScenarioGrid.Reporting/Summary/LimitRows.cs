@@ -7,15 +7,13 @@ namespace ScenarioGrid.Reporting.Summary;
 /// <param name="Metric">The limit, with the label of the row.</param>
 /// <param name="Read">The function that returns the figure of a configuration.</param>
 /// <param name="Cases">The reported configuration's figures under the conditions of the row.</param>
-/// <param name="Worst">The reported configuration's worst figure among those that the row stands for.</param>
-internal sealed record LimitRow(
-    Metric Metric, Func<ConfigurationSummary, Reading> Read, IReadOnlyList<Reading> Cases, Reading Worst);
+internal sealed record LimitRow(Metric Metric, Func<ConfigurationSummary, Reading> Read, IReadOnlyList<Reading> Cases);
 
 /// <summary>The rows of one limit. Each compares the configurations under the same conditions.</summary>
 /// <remarks>
 /// A check can find a worse figure for one configuration, under conditions that another did not face. The other figure
 /// is then a bound if it is worse anyway. Otherwise the check's figure gets a row of its own, unless it holds and is
-/// hardly worse. It then stands beside the common row as its worst case.
+/// hardly worse. It then replaces the reported configuration's figure in the common row.
 /// </remarks>
 internal sealed class LimitRows(RunSummary summary, int limit)
 {
@@ -24,6 +22,8 @@ internal sealed class LimitRows(RunSummary summary, int limit)
 
     private readonly Metric _metric = summary.Limits[limit];
     private readonly ConfigurationSummary[] _shown = [.. summary.Columns.Select(column => column.Configuration)];
+
+    private ConfigurationSummary Reported => summary.Reported!.Configuration;
 
     public IEnumerable<LimitRow> List()
     {
@@ -34,12 +34,13 @@ internal sealed class LimitRows(RunSummary summary, int limit)
             separate.Add(uneven.Source);
         }
 
-        var reported = summary.Reported!.Configuration;
-        var shown = ReadCommon(reported, separate);
+        var shown = ReadCommon(Reported, separate);
         var checks = separate.Select(CreateRow).ToLookup(row => IsMinor(row, shown));
-        var worst = checks[true].Select(row => row.Worst).Prepend(shown).MinBy(reading => reading.Margin)!;
-        Reading[] cases = [.. ListCases(reported).Where(reading => !separate.Contains(reading.Source))];
-        return checks[false].Prepend(new LimitRow(_metric, other => ReadCommon(other, separate), cases, worst));
+        var worst = checks[true].Select(row => row.Read(Reported)).Prepend(shown).MinBy(reading => reading.Margin)!;
+        Reading Read(ConfigurationSummary own) => own.Cell == Reported.Cell ? worst : ReadCommon(own, separate);
+
+        Reading[] cases = [.. ListCases(Reported).Where(reading => !separate.Contains(reading.Source))];
+        return checks[false].Prepend(new LimitRow(_metric, Read, cases));
     }
 
     private static bool Lacks(ConfigurationSummary configuration, Reading other) =>
@@ -50,8 +51,8 @@ internal sealed class LimitRows(RunSummary summary, int limit)
 
     /// <summary>Returns true if only the reported configuration has a figure, which holds with similar room.</summary>
     private bool IsMinor(LimitRow check, Reading common) =>
-        check.Worst.Mark == Verdict.Pass && common.Mark == Verdict.Pass
-        && common.Margin - check.Worst.Margin < MaterialShare
+        check.Read(Reported) is { Mark: Verdict.Pass } own && common.Mark == Verdict.Pass
+        && common.Margin - own.Margin < MaterialShare
         && _shown.Count(configuration => !check.Read(configuration).IsMissing) == 1;
 
     /// <summary>Returns true if a figure is worse than that of a configuration which escaped its conditions.</summary>
@@ -79,6 +80,6 @@ internal sealed class LimitRows(RunSummary summary, int limit)
             ListCases(configuration).Where(r => r.Source == source).MinBy(r => r.Slack) ?? Reading.Missing;
         var condition = SettingLabels.ToLowerCase(ReadingText.NameCase(Reading.Missing with { Source = source }));
         var metric = _metric with { Label = $"{_metric.Label} ({condition})" };
-        return new LimitRow(metric, Read, [], Read(summary.Reported!.Configuration));
+        return new LimitRow(metric, Read, []);
     }
 }

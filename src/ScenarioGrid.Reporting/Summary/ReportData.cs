@@ -221,6 +221,12 @@ public sealed class ReportData : ResultLookup
         _ => QuantityFormat.Input(value, parameter.Unit),
     };
 
+    /// <summary>Formats a value like <see cref="ParameterText"/>, but gives a flow per day, as files do.</summary>
+    internal static string FormatInput(ParameterInfo parameter, double value) =>
+        parameter.Unit == UsdPerSecond.Info && double.IsFinite(value)
+            ? QuantityFormat.Text(value, parameter.Unit, new UnitSuffix("USD/d", 1.0 / TimeSpan.SecondsPerDay))
+            : ParameterText(parameter, value);
+
     /// <summary>
     /// Formats the confidence interval of the size of a difference in an objective, as in "0.9M to 1.2M USD".
     /// The difference of two percentages is in percentage points.

@@ -31,36 +31,18 @@ public sealed record LabelledRow(string Label, IReadOnlyList<TextValue> Items)
 /// <param name="Today">Today's figure, or null.</param>
 public sealed record MetricRow(Metric Metric, IReadOnlyList<Reading> Readings, Reading Reported, Reading? Today = null)
 {
-    /// <summary>The reported configuration's worst figure, which may come from a check that only it faced.</summary>
-    public Reading Worst
-    {
-        get => field ?? Reported;
-        init;
-    }
-
     /// <summary>The share of the limit that is used, or its headroom.</summary>
-    public string Used => ReadingText.FormatUse(Metric, Worst);
+    public string Used => ReadingText.FormatUse(Metric, Reported);
 
     /// <summary>The reported configuration's figure in every case. It is empty for an objective.</summary>
     public IReadOnlyList<Reading> Cases { get; init; } = [];
 
-    /// <summary>The worst case, with its figure if the row shows another.</summary>
-    public string Case => WorstFigure.Length == 0 ? CaseName : $"{CaseName}: {WorstFigure}";
-
-    /// <summary>The worst figure, or an empty text if the row shows it.</summary>
-    internal string WorstFigure => Worst == Reported ? "" : ReadingText.FormatValue(Metric, Worst);
-
     /// <summary>The worst case, followed by today's if that is another. Of tied cases, today's is named.</summary>
-    internal string CaseName
+    public string Case
     {
         get
         {
-            var own = ReadingText.NameCase(Worst);
-            if (Worst != Reported)
-            {
-                return own;
-            }
-
+            var own = ReadingText.NameCase(Reported);
             if (Reported.Source == ReadingSource.Assumptions
                 && Cases.Where(r => r.Source != ReadingSource.Assumptions).MinBy(r => r.Slack) is { } stated)
             {
@@ -131,8 +113,9 @@ public sealed class SummaryScreen(RunSummary summary)
     ];
 
     /// <summary>The rows about the whole grid. Only a sweep of several settings has them.</summary>
-    public IReadOnlyList<LabelledRow> Grid =>
-        summary.Grid is { } grid ? new GridText(grid, summary.Parameters, summary.Limits).Rows : [];
+    public IReadOnlyList<LabelledRow> Grid => summary.Grid is { } grid
+        ? new GridText(grid, summary.Parameters, summary.Limits) { Recommended = Recommended }.Rows
+        : [];
 
     /// <summary>The instance that loses the largest share in any named case. It has no items for one instance.
     /// </summary>
@@ -216,6 +199,9 @@ public sealed class SummaryScreen(RunSummary summary)
             return new LabelledRow(label, missing == 0 ? items : [.. items, $"{missing} {fate}"]);
         }
     }
+
+    private ConfigurationSummary? Recommended =>
+        summary.Reported?.Configuration is { IsRecommended: true, Status: not RunStatus.Fail } own ? own : null;
 
     private static TextValue CreateBadge(string subject, StatusReason reason)
     {
@@ -347,8 +333,8 @@ public sealed class SummaryScreen(RunSummary summary)
 
         // An objective that also has a limit would give a second figure for the same loss.
         var shown = ListShownLimits(reported.Configuration);
-        var limits = shown.SelectMany(index => new LimitRows(summary, index).List().Select(
-            row => Compare(row.Metric, row.Read) with { Cases = row.Cases, Worst = row.Worst }));
+        var limits = shown.SelectMany(index => new LimitRows(summary, index).List())
+            .Select(row => Compare(row.Metric, row.Read) with { Cases = row.Cases });
         var objectives = summary.Objectives.Select((objective, index) => Compare(objective, c => c.Objectives[index]))
             .Where(row => summary.Limits.All(limit => limit.Label != row.Metric.Label));
         return [.. limits, .. summary.Effects.Select(CompareEffect), .. objectives];

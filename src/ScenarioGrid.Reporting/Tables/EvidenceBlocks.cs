@@ -47,7 +47,7 @@ public sealed class EvidenceBlocks(ReportData data)
             string Quote(ParameterInfo parameter, double value) =>
                 data.Axes.Any(axis => axis.Name == $"{rule.Name}.{parameter.Name}")
                     ? "varies by configuration"
-                    : ReportData.ParameterText(parameter, value);
+                    : ReportData.FormatInput(parameter, value);
             var parameters =
                 rule.Kind.Parameters.Zip(rule.Values, (one, value) => new[] { one.Name, Quote(one, value) });
             var formulas = RuleText.List(rule.Kind).Select(line => new[] { line.Key, line.Text });

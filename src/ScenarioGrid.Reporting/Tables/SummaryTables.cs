@@ -1,3 +1,4 @@
+using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
@@ -7,6 +8,9 @@ namespace ScenarioGrid.Reporting.Tables;
 public static class SummaryTables
 {
     internal const int MaxConfigurations = 25;
+
+    /// <summary>The number of rows up to which the table grows in order to hold a whole region.</summary>
+    private const int MaxRegionRows = 50;
 
     /// <summary>Returns the table of the first screen, with intervals as text.</summary>
     public static TextBlock Limits(SummaryScreen screen)
@@ -26,14 +30,21 @@ public static class SummaryTables
         return new TextBlock("limits", "Limits and objectives", table.Build(), []);
     }
 
-    /// <summary>Returns the compared configurations, the presets and then those that come closest to passing.</summary>
+    /// <summary>Returns the compared configurations, the presets, the frontier, the region and the nearest to passing.
+    /// </summary>
     public static TextBlock Configurations(RunSummary summary)
     {
         var roles = summary.Columns.ToDictionary(column => column.Cell, column => ReadingText.GetLabel(column.Role));
+        var region = summary.Counts.Total > MaxConfigurations ? summary.Grid?.Region : null;
+        bool IsInRegion(ConfigurationSummary c) => c.Cell < summary.Grid?.Cells && region?.Contains(c.Settings) == true;
+        var hasGoal = summary.Objectives.Any(objective => objective.IsHigherBetter is not null);
+
         var ranked = summary.Configurations.Where(c => c.Error is null && summary.Counts.Total > 1)
-            .OrderByDescending(c => (roles.ContainsKey(c.Cell), c.Name is not null, c.OnFrontier))
-            .ThenByDescending(c => c.BindingLimit is { } limit ? c.Limits[limit].Slack : default);
-        var shown = ranked.Take(MaxConfigurations).OrderBy(c => c.Cell).ToList();
+            .OrderByDescending(c => (roles.ContainsKey(c.Cell), c.Name is not null, hasGoal && c.OnFrontier == true))
+            .ThenByDescending(c => (IsInRegion(c), c.OnFrontier))
+            .ThenByDescending(c => c.BindingLimit is { } limit ? c.Limits[limit].Slack : default).ToList();
+        var count = Math.Clamp(ranked.FindLastIndex(IsInRegion) + 1, MaxConfigurations, MaxRegionRows);
+        var shown = ranked.Take(count).OrderBy(c => c.Cell).ToList();
         var table = new TableBuilder<ConfigurationSummary>(shown);
         table.AddText("Configuration", c => $"{c.Cell} {roles.GetValueOrDefault(c.Cell) ?? c.Name}".TrimEnd());
         foreach (var (axis, parameter) in summary.Parameters.Index())
@@ -54,12 +65,11 @@ public static class SummaryTables
         }
 
         table.Add(new TextColumn("Status"), c => VerdictWords.FromReason(c.Reason).ToTextValue());
+        table.AddText("In the region", c => IsInRegion(c) ? "yes" : "");
         table.AddText("Worse in a check", c => DescribeChecks(summary, c));
-        var hasCounts = shown.Count > 0 && summary.Limits.Count > 0;
-        var counts = CountByStatus(summary);
-        var tally = new TextNote(counts.Label, string.Join(' ', counts.Items.Select(count => $"{count.Text}.")));
-        var title = $"Configurations ({shown.Count} of {summary.Counts.Total})";
-        return new TextBlock("configurations", title, table.Build(c => c.Cell), hasCounts ? [tally] : []);
+        var title = FormattableString.Invariant($"Configurations ({shown.Count} of {summary.Counts.Total})");
+        var notes = shown.Count > 0 && summary.Limits.Count > 0 ? ListNotes(summary, shown.Count(IsInRegion)) : [];
+        return new TextBlock("configurations", title, table.Build(c => c.Cell), [.. notes]);
     }
 
     /// <summary>Returns the number of configurations with each status. The numbers add up to the total.</summary>
@@ -108,6 +118,23 @@ public static class SummaryTables
         var notes = summary.Findings.Select(finding =>
             new TextNote(summary.GetLabel(finding.Topic), finding.ToString()) { Command = finding.Command });
         return new TextBlock("findings", "Findings", [], [.. notes.Distinct()]);
+    }
+
+    private static IEnumerable<TextNote> ListNotes(RunSummary summary, int rowsInRegion)
+    {
+        var counts = CountByStatus(summary);
+        yield return new TextNote(counts.Label, string.Join(' ', counts.Items.Select(count => $"{count.Text}.")));
+        if (rowsInRegion > 0 && summary.Grid?.Region is { } region)
+        {
+            var share = FormattableString.Invariant($"{rowsInRegion} of the region's {region.Cells:N0}");
+            yield return new TextNote(
+                "Rows", $"The table has {share} configurations. Others are compared, named or close to the best.");
+        }
+
+        foreach (var finding in summary.Findings.Where(finding => finding.Code == FindingCode.HoldsSoFar))
+        {
+            yield return new TextNote("Not checked", finding.ToString()) { Command = finding.Command };
+        }
     }
 
     /// <summary>Lists the figures of a configuration that are worse under conditions that not all others faced.

@@ -40,7 +40,12 @@ internal static class CompareRoutes
 
         try
         {
-            var view = new CompareView(await ReadAsync(http, cache, baseline), await ReadAsync(http, cache, candidate));
+            var takesChoices = http.Request.Query.ContainsKey("chosen");
+            Task<ComparedRun> ReadAsync(RunSnapshot run) => cache.GetOrReadAsync(
+                run, $"compared {takesChoices}", http.Caller(), record => ComparedRun.ReadAsync(record, takesChoices),
+                http.RequestAborted);
+
+            var view = new CompareView(await ReadAsync(baseline), await ReadAsync(candidate), takesChoices);
             return http.Page<ComparePage, CompareView>(view);
         }
         catch (RunFolderException e)
@@ -48,9 +53,6 @@ internal static class CompareRoutes
             return ShowError(http, e.Message);
         }
     }
-
-    private static Task<ComparedRun> ReadAsync(HttpContext http, RunCache cache, RunSnapshot run) =>
-        cache.GetOrReadAsync(run, "compared", http.Caller(), ComparedRun.ReadAsync, http.RequestAborted);
 
     private static IResult ShowError(HttpContext http, string message) =>
         http.Error(new ErrorView(CompareView.SharedFrame, message));

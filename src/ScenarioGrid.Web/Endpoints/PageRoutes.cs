@@ -173,13 +173,11 @@ internal static class PageRoutes
 
     private static async Task<IResult> ShowRunAsync(RunCache cache, HttpContext http, RunSnapshot run, long revision)
     {
-        static string[][] Describe(RunFolder folder) =>
-            [.. folder.Campaign.FirstCells.Select(cell => PreliminaryText.Describe(folder, cell))];
-
         var status = new RunStatusView(run.Summary, cache.NowUtc);
         var preliminary =
             status is { IsRunning: true, HasReport: true, Done: <= MaxPreliminaryCells, OtherVersion: null }
-            ? await cache.GetOrComputeAsync(run, "preliminary", http.Caller(), Describe, http.RequestAborted)
+            ? await cache.GetOrComputeAsync(
+                run, RunCache.Interim, http.Caller(), PreliminaryText.Describe, http.RequestAborted)
             : [];
         var warnings = run.Summary.State == "completed"
             ? await cache.GetOrReadAsync(run, "damage", http.Caller(), CheckReportAsync, http.RequestAborted)
@@ -187,7 +185,7 @@ internal static class PageRoutes
         var canCancel = http.Caller().Role >= Role.Submitter && cache.Source.CanCancel(run.Summary.Id);
         return http.Page<RunPage, RunView>(new RunView(status, cache.GetDisplayedVersion(run), revision, canCancel)
         {
-            Preliminary = Array.FindAll(preliminary, lines => lines.Length > 0),
+            Preliminary = preliminary,
             Warnings = warnings,
         });
     }

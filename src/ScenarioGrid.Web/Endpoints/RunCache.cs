@@ -3,6 +3,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Records;
+using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Security;
 
@@ -16,6 +17,9 @@ namespace ScenarioGrid.Web.Endpoints;
 /// <param name="time">The clock.</param>
 public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 {
+    /// <summary>The name of the cached figures that the page of a running campaign shows above its report.</summary>
+    internal const string Interim = "interim";
+
     /// <summary>The interval at which the source is polled.</summary>
     public static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
@@ -23,6 +27,9 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// A value for a running campaign is reused for this multiple of the time that it took to compute.
     /// </summary>
     private const int ReuseFactor = 20;
+
+    /// <summary>The same for the <see cref="Interim"/> figures, which a reader watches.</summary>
+    private const int InterimReuseFactor = 2;
 
     private const int MaxStreams = 128;
 
@@ -106,7 +113,8 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 
     /// <summary>
     /// Returns the <see cref="RunSnapshot.Version"/> of the results to display, or null if there are none. For a
-    /// running campaign this is the version from which the cached value was computed, until that value expires.
+    /// running campaign this is the version from which the cached value was computed, until that value expires. It also
+    /// expires when the results have doubled or are complete, which at most triples the work of the last value.
     /// </summary>
     /// <param name="run">The run.</param>
     /// <param name="name">The name of the cached value, as passed to <c>GetOrComputeAsync</c>.</param>
@@ -119,7 +127,9 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
         }
 
         var cached = run.Summary.State == "running" ? _values.GetValueOrDefault((run.Key, name)) : null;
-        return cached is not null && time.GetUtcNow() < cached.Until ? cached.Version : run.Version;
+        return cached is not null && time.GetUtcNow() < cached.Until && !cached.IsOutgrownBy(run.Summary)
+            ? cached.Version
+            : run.Version;
     }
 
     /// <summary>Returns the HTML report of a run, which may be unfinished.</summary>
@@ -216,8 +226,10 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
             // The computation continues if the request is aborted, because the next request can use the result.
             var value = await _analyses.RunAsync(caller.Name, async () =>
                 await compute(await source.OpenAsync(run.Summary.Id, caller, CancellationToken.None)));
-            var until = time.GetUtcNow() + ReuseFactor * time.GetElapsedTime(started);
-            AddValue((run.Key, name), new CachedValue(version, value, until, EstimateBytes(value)));
+            var factor = name == Interim ? InterimReuseFactor : ReuseFactor;
+            var until = time.GetUtcNow() + factor * time.GetElapsedTime(started);
+            var entry = new CachedValue(version, value, until, EstimateBytes(value)) { Done = run.Summary.Done ?? 0 };
+            AddValue((run.Key, name), entry);
             return value;
         }
     }
@@ -260,7 +272,13 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
 
     private sealed record CachedList(RunList Runs, DateTimeOffset At);
 
-    private sealed record CachedValue(string Version, object Value, DateTimeOffset Until, long Bytes);
+    private sealed record CachedValue(string Version, object Value, DateTimeOffset Until, long Bytes)
+    {
+        /// <summary>The number of results from which the value was computed.</summary>
+        public long Done { get; init; }
+
+        public bool IsOutgrownBy(RunListItem run) => run.Done > Done && (run.Done >= 2 * Done || run.Done == run.Cells);
+    }
 }
 
 /// <summary>The list of runs at one time.</summary>

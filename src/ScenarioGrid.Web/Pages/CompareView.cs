@@ -20,8 +20,9 @@ public sealed class CompareView : IPageView
     private readonly ComparedRun _baseline;
     private readonly ComparedRun _candidate;
 
-    internal CompareView(ComparedRun baseline, ComparedRun candidate)
+    internal CompareView(ComparedRun baseline, ComparedRun candidate, bool takesChoices)
     {
+        TakesChoices = takesChoices;
         _baseline = baseline;
         _candidate = candidate;
     }
@@ -34,12 +35,18 @@ public sealed class CompareView : IPageView
 
     public string CandidateId => _candidate.Id;
 
-    public IEnumerable<RunHeadline> Headlines =>
-        new[] { _baseline, _candidate }.Select(run => new RunHeadline(run.Id, run.Headline, run.Verdict));
+    /// <summary>True if the chosen configurations are compared even in runs that have today's.</summary>
+    public bool TakesChoices { get; }
+
+    /// <summary>True if <see cref="TakesChoices"/> makes a difference.</summary>
+    public bool HasOtherChoice => _baseline.HasOtherChoice || _candidate.HasOtherChoice;
+
+    public IEnumerable<RunHeadline> Headlines => new[] { _baseline, _candidate }
+        .Select(run => new RunHeadline(run.Id, run.Headline, run.CellName, run.Verdict));
 
     public bool HasRecommendations => _baseline.Cell is not null && _candidate.Cell is not null;
 
-    /// <summary>The recommended value of every parameter that either run sweeps.</summary>
+    /// <summary>The compared value of every parameter that either run sweeps.</summary>
     public IReadOnlyList<ValueRow> Settings => field ??=
     [
         .. _baseline.Columns.Sweep.Settings.Concat(_candidate.Columns.Sweep.Settings).DistinctBy(axis => axis.Name)
@@ -60,7 +67,7 @@ public sealed class CompareView : IPageView
             .Select(difference => new ValueRow(difference.Name, difference.From ?? NotSet, difference.To ?? NotSet)),
     ];
 
-    /// <summary>Formats a setting of the recommended cell in the same way whether or not the run sweeps it.</summary>
+    /// <summary>Formats a setting of the compared cell in the same way whether or not the run sweeps it.</summary>
     private static string FormatSetting(ComparedRun run, SettingColumn setting)
     {
         var cell = run.Cell!;
@@ -74,7 +81,9 @@ public sealed class CompareView : IPageView
         var texts = SettingsText.Format(run.Settings.Fullest, cell);
         var names = setting.Members?.Select(member => member.Name) ?? [setting.Name];
         var values = names.Select(name => texts.GetValueOrDefault(name, NotSet)).Distinct().ToList();
-        return values is [var common] ? Figures.WithDollarSign(common) : "differs by instance";
+        return values is [var common]
+            ? Figures.WithDollarSign(SettingsText.ToDailyFlow(common))
+            : "differs by instance";
     }
 
     private static Outcome CreateOutcome(ComparedRun run, ComparedMeasure measure, Estimate estimate)
@@ -102,7 +111,7 @@ public sealed class CompareView : IPageView
         return new MeasureRow(Prose.Capitalise(measure.Label), outcomes, change, measure.IntervalText);
     }
 
-    public sealed record RunHeadline(string Id, string Text, BadgeView? Verdict);
+    public sealed record RunHeadline(string Id, string Text, string Cell, BadgeView? Verdict);
 
     public sealed record ValueRow(string Name, string Baseline, string Candidate);
 

@@ -8,12 +8,12 @@ using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Web.Pages;
 
-/// <summary>The recommendation of a run and its results, for comparison with another run.</summary>
+/// <summary>One configuration of a run and its results, for comparison with another run.</summary>
 /// <param name="Id">The id of the run.</param>
 /// <param name="Columns">The meaning of the values in its results.</param>
 /// <param name="Settings">Its settings.</param>
 /// <param name="Headline">The first sentence of the report.</param>
-/// <param name="Cell">The recommended cell, or else the only cell of the run, or null if neither has a result.</param>
+/// <param name="Cell">The compared cell, or null if it has no result.</param>
 internal sealed record ComparedRun(
     string Id, RunColumns Columns, KnownSettings Settings, string Headline, ComparedCell? Cell)
 {
@@ -23,14 +23,22 @@ internal sealed record ComparedRun(
     /// <summary>The limits of the cell.</summary>
     public IReadOnlyList<JudgedLimit> Limits { get; private init; } = [];
 
+    /// <summary>The number of the cell, with its role if it is today's.</summary>
+    public string CellName => $"{Cell?.Result.Cell}{(Cell?.Result.Cell == Columns.Sweep.Current ? " (today)" : "")}";
+
+    /// <summary>True if the report chose another configuration than today's.</summary>
+    public bool HasOtherChoice { get; private init; }
+
     /// <summary>Reads a run.</summary>
+    /// <param name="record">The run.</param>
+    /// <param name="takesChoice">True for the chosen configuration, and false for that of the command.</param>
     /// <exception cref="RunFolderException">The run is damaged.</exception>
-    public static async Task<ComparedRun> ReadAsync(RunRecord record)
+    public static async Task<ComparedRun> ReadAsync(RunRecord record, bool takesChoice)
     {
         var views = new RunViews(record);
         var report = await views.FindReportAsync();
         var results = await RecordedResults.OpenAsync(record);
-        var number = report?.ChosenCell ?? (results.Columns.Grid.Count == 1 ? 0 : -1);
+        var number = await (takesChoice ? views.FindChosenCellAsync() : views.FindDefaultCellAsync()) ?? -1;
         var cell = await results.FindAsync(number) is { Error: null } result
             ? new ComparedCell(results.Columns, result)
             : null;
@@ -40,6 +48,7 @@ internal sealed record ComparedRun(
         return new ComparedRun(record.Id, results.Columns, await views.GetSettingsAsync(), headline + version, cell)
         {
             Verdict = hasReason ? BadgeView.FromReason(reason) : null,
+            HasOtherChoice = report?.ChosenCell is { } chosen && chosen != (results.Columns.Sweep.Current ?? chosen),
             Limits = cell is null ? [] : JudgedLimit.List(cell, report),
         };
     }

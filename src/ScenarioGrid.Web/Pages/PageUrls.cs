@@ -23,8 +23,9 @@ internal static class PageUrls
     public static string ForInstance(string owner, string name) =>
         $"{Instances}/{Uri.EscapeDataString($"{owner}:{name}")}";
 
-    public static string ForComparison(string baseline, string candidate) =>
-        $"{Compare}?a={Uri.EscapeDataString(baseline)}&b={Uri.EscapeDataString(candidate)}";
+    public static string ForComparison(string baseline, string candidate, bool takesChoices = false) =>
+        $"{Compare}?a={Uri.EscapeDataString(baseline)}&b={Uri.EscapeDataString(candidate)}"
+        + (takesChoices ? "&chosen" : "");
 
     /// <summary>Returns the query string that selects a path of a cell.</summary>
     public static string CreatePathQuery(long cell, string path, long stressCase) =>

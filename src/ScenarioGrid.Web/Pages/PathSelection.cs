@@ -12,7 +12,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <param name="path">The requested path, which may not exist: a number, "worst" or "median".</param>
 public sealed class PathSelection(string run, TraceableCells configurations, long cell, string path)
 {
-    private const int MaxListedCells = 500;
+    private const int MaxListedCells = 2_000;
 
     public string Run => run;
 
@@ -90,16 +90,8 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
     /// <summary>Links to the worst and the median path.</summary>
     public IEnumerable<LinkView> PathLinks => RankedPaths.Select(name => CreateLink(name, cell, name));
 
-    /// <summary>The configurations to choose from. In a large sweep, they are those around the selected one.</summary>
-    public IEnumerable<long> ListedCells
-    {
-        get
-        {
-            var count = (int)Math.Min(MaxListedCells, configurations.Grid.Count);
-            var first = Math.Clamp(cell - count / 2, 0, configurations.Grid.Count - count);
-            return Enumerable.Range(0, count).Select(offset => first + offset);
-        }
-    }
+    /// <summary>True if a list can hold all configurations. Otherwise the user types the number of one.</summary>
+    public bool ListsCells => configurations.Grid.Count <= MaxListedCells;
 
     /// <summary>The settings of the cell, and the ways in which the replay differs from the run.</summary>
     public IEnumerable<string> Notes
@@ -121,6 +113,9 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
 
     private string[] RankedPaths =>
         PathChoice.CanRank(configurations.Campaign) ? [PathChoice.Worst, PathChoice.Median] : [];
+
+    /// <summary>Returns the number of a configuration with its values.</summary>
+    public string NameCell(long number) => $"{number}: {DescribeCell(number)}";
 
     /// <summary>Returns the values of a configuration, such as "Outflow limit 12M USD, Supply cap 10M USD".</summary>
     public string DescribeCell(long number)

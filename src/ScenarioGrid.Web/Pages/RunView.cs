@@ -14,6 +14,6 @@ public sealed record RunView(RunStatusView Run, string? ReportVersion, long Revi
     /// <summary>One message for each damaged or missing file.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>The heading and the figures of each configuration with a preliminary result.</summary>
+    /// <summary>The heading and the lines of each preliminary result, such as that of the grid.</summary>
     public IReadOnlyList<string[]> Preliminary { get; init; } = [];
 }

@@ -75,6 +75,51 @@ public partial class CompareTests
 
     [Fact]
     [Trait("Length", "Long")]
+    public async Task The_page_and_the_command_compare_the_same_configurations_in_true_words()
+    {
+        const string Today = "current={bridge.bucketCapacity: 18M USD}";
+        await using var site = await PageSite.StartAsync();
+        await BridgeCampaign.RunAsync(site.Root, "slow", Today);
+        await BridgeCampaign.RunAsync(site.Root, "fast", Today, "bridge.bucketRate=30M USD/d");
+
+        var page = await site.Client.GetStringAsync("/compare?a=slow&b=fast");
+        var chosen = await site.Client.GetStringAsync("/compare?a=slow&b=fast&chosen");
+        var rows = await CompareAsync(site, "slow", "fast");
+
+        Assert.Contains("setting,bridge.bucketRate,24M USD/d,30M USD/d,,,,", rows);
+        Assert.Contains("30M USD/d", page.Split("id=\"limits\"")[0], StringComparison.Ordinal);
+        Assert.EndsWith("fail -> fail", FindRow(rows, "judged,bridge.stolen"), StringComparison.Ordinal);
+        Assert.Contains("badge fail", page, StringComparison.Ordinal);
+        Assert.DoesNotContain("badge fail", chosen, StringComparison.Ordinal);
+
+        // A faster refill lets a thief take a little more on every path, but this limit already admits a busy day.
+        Assert.EndsWith(",small", FindRow(rows, "measure,bridge.stolen"), StringComparison.Ordinal);
+        Assert.EndsWith(",small", FindRow(rows, "measure,bridge.annualLoss"), StringComparison.Ordinal);
+        Assert.EndsWith(",not significant", FindRow(rows, "measure,bridge.delayMax"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_limit_keeps_its_own_verdict_and_a_swept_input_shows_no_default()
+    {
+        await using var site = await PageSite.StartAsync();
+        await BridgeCampaign.RunAsync(site.Root, "swept");
+        await BridgeCampaign.RunAsync(
+            site.Root, "open", "sweep={}", "labels={}", "bridge.bucketCapacity=12000k USD",
+            "limits=[bridge.stolen.p95 in theft < 16M USD]");
+
+        var page = await site.Client.GetStringAsync("/compare?a=swept&b=open");
+        var rows = await CompareAsync(site, "swept", "open");
+
+        Assert.EndsWith("pass -> met", FindRow(rows, "judged,bridge.stolen"), StringComparison.Ordinal);
+        Assert.DoesNotContain(rows, row => row.StartsWith("setting,bridge.bucketCapacity,", StringComparison.Ordinal));
+        Assert.Matches(@"(?s)id=""campaigns"".*>\s*swept\s*</td>\s*<td[^>]*>\s*12M USD", page);
+        Assert.Contains("limit missing", page.Split("id=\"limits\"")[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("limit missing", page.Split("id=\"limits\"")[1], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Length", "Long")]
     public async Task A_limit_that_fails_only_in_a_stress_case_is_compared_in_that_case()
     {
         const string Sweep = "sweep={bridge.bucketCapacity: [12M USD]}";
@@ -97,4 +142,10 @@ public partial class CompareTests
         Assert.Matches(@"(?s)id=""limits"".*<b>\$(1[6-9]|2\d)[.\d]*M</b>\s*<span class=""badge fail", page);
         Assert.DoesNotContain("badge", page.Split("id=\"outcomes\"")[1], StringComparison.Ordinal);
     }
+
+    private static async Task<string[]> CompareAsync(PageSite site, string from, string to) =>
+        (await ConsoleRun.RunAsync("compare", from, to, "--runs", site.Root, "-o", "csv")).Expect(ExitCode.Ok).OutLines;
+
+    private static string FindRow(string[] rows, string start) =>
+        rows.Single(row => row.StartsWith(start, StringComparison.Ordinal));
 }

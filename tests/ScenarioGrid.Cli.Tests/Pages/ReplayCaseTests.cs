@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Tracing;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
 
 namespace ScenarioGrid.Cli.Tests.Pages;
@@ -41,6 +42,26 @@ public sealed class ReplayCaseTests
         Assert.DoesNotContain("value stolen", pages[2], StringComparison.Ordinal);
         Assert.DoesNotContain("more harmful tactic", pages[2], StringComparison.Ordinal);
         Assert.Contains("data-chart=\"measure-bridge-delay", pages[2], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("8M USD/d", true)]
+    [InlineData("24M USD/d", false)]
+    public async Task The_worst_path_is_the_worst_of_all_even_if_the_run_stopped_early(string rate, bool isStopped)
+    {
+        await using var site = await PageSite.StartAsync();
+        await BridgeCampaign.RunAsync(site.Root, "run", $"bridge.bucketRate={rate}");
+        using var run = await RunFolder.OpenAsync(Path.Combine(site.Root, "run"), BuiltInComponents.Catalog);
+        var cell = isStopped ? run.Read().First(result => result.Paths < 128).Cell : 1;
+        var worst = RankedPath.Find(new ScenarioPlan(run.Campaign).InCase(0), cell, PathRank.Worst, null, 128);
+
+        var page = await site.Client.GetStringAsync($"runs/run/replay?cell={cell}&path=worst");
+        var trace = await ConsoleRun.RunAsync("trace", "run", "--runs", site.Root, "--cell", $"{cell}");
+
+        foreach (var text in new[] { page, Regex.Replace(trace.Out, @"\s+", " ") })
+        {
+            Assert.Contains($"path {worst.Path}: the worst of 128", text, StringComparison.Ordinal);
+        }
     }
 
     [Fact]

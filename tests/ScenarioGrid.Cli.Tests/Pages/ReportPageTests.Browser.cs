@@ -77,7 +77,7 @@ public sealed class ReportPageTests
 
     /// <summary>Every sample outcome in a wide, light window and in a narrow, dark one.</summary>
     public static IEnumerable<object[]> Pages => Samples.All.Keys.Append("large").SelectMany(
-        outcome => new object[][] { [outcome, 1280, ColorScheme.Light], [outcome, 390, ColorScheme.Dark] });
+        outcome => new object[][] { [outcome, 1280, ColorScheme.Light], [outcome, 360, ColorScheme.Dark] });
 
     [SkippableTheory]
     [MemberData(nameof(Pages))]
@@ -100,7 +100,7 @@ public sealed class ReportPageTests
 
     [SkippableTheory]
     [InlineData(1280)]
-    [InlineData(390)]
+    [InlineData(360)]
     public async Task The_spread_shows_every_loss_and_links_only_dependants(int width)
     {
         await using var browser = await Browser.StartAsync();
@@ -113,6 +113,74 @@ public sealed class ReportPageTests
         Assert.Empty(await page.EvaluateAsync<string[]>(FindLayoutProblems));
         await Expect(page.Locator(".plot").GetByText("$9M → $600k")).ToHaveCountAsync(10);
         await Expect(page.Locator(".plot path[stroke='#2456d6']")).ToHaveCountAsync(7);
+        Assert.Empty(browser.Errors);
+    }
+
+    [SkippableTheory]
+    [InlineData(1280)]
+    [InlineData(360)]
+    public async Task The_pictures_of_a_theft_cut_no_label_or_amount(int width)
+    {
+        await using var browser = await Browser.StartAsync();
+        var pool = new FlowBranch(new FlowNode("pool-deep", "33% of volume"), 0.33);
+        var flow = new FlowPlot(
+            new("bridge", "≥ $13.5M stolen"), new("thief"), new("router"), new(9), new(5, "sells for ≥ $10.5M"),
+            [pool, pool, pool])
+        {
+            Lender = new("lender", "≥ $10.5M bad debt"),
+            Loan = new(4, "borrows ≥ $10.5M"),
+            Liquidation = new(1, "liquidates ≥ $10.5M"),
+        };
+        var victim = new SpreadLoss("Buyers of stolen tokens", "", 2e8, 5e7, "≥ $189M → ≥ $55.4M");
+
+        foreach (var plot in new Plot[] { flow, new SpreadPlot(null, [victim, victim with { Name = "Holders" }]) })
+        {
+            var page = await browser.OpenAsync(WritePlot($"theft-{width}", plot), width);
+
+            Assert.Empty(await page.EvaluateAsync<string[]>(FindLayoutProblems));
+            Assert.DoesNotContain("...", await page.Locator(".plot").TextContentAsync(), StringComparison.Ordinal);
+        }
+    }
+
+    [SkippableTheory]
+    [InlineData(360)]
+    [InlineData(700)]
+    public async Task A_swipe_reaches_the_last_axis_of_the_parallel_chart(int width)
+    {
+        await using var browser = await Browser.StartAsync();
+        var axes = Enumerable.Range(0, 8).Select(axis => new ChartAxis($"Axis {axis}")).ToList();
+        var lines = Enumerable.Range(1, 3).Select(
+            line => new ParallelLine([.. axes.Select(_ => 1.0 * line)], ChartColour.Accent, false, []));
+        var page = await browser.OpenAsync(WritePlot("parallel", new ParallelPlot(axes, [.. lines])), width);
+        await page.SetViewportSizeAsync(width, 500);
+        var touch = await page.Context.NewCDPSessionAsync(page);
+        await touch.SendAsync("Emulation.setTouchEmulationEnabled", new() { ["enabled"] = true });
+        var last = page.Locator(".plot").GetByText("Axis 7");
+        await Expect(last).Not.ToBeInViewportAsync();
+
+        await touch.SendAsync("Input.synthesizeScrollGesture", new()
+        {
+            ["x"] = width - 60, ["y"] = 400, ["gestureSourceType"] = "touch", ["speed"] = 4000,
+            [width > 560 ? "xDistance" : "yDistance"] = width > 560 ? -600 : -380,
+        });
+
+        await Expect(last).ToBeInViewportAsync();
+    }
+
+    [SkippableFact]
+    public async Task A_printed_report_has_the_chart_of_every_setting()
+    {
+        await using var browser = await Browser.StartAsync();
+        var page = await browser.OpenAsync(WriteReport("print-grid", SampleOutcome.Large()));
+        var charts = page.Locator("[data-chart='grid']");
+        var settings = await charts.Locator("option").CountAsync();
+
+        await page.EvaluateAsync("dispatchEvent(new Event('beforeprint'))");
+        Assert.Distinct(await charts.Locator("svg").AllTextContentsAsync());
+        await Expect(charts.Locator("svg")).ToHaveCountAsync(settings);
+
+        await page.EvaluateAsync("dispatchEvent(new Event('afterprint'))");
+        await Expect(charts).ToHaveCountAsync(1);
         Assert.Empty(browser.Errors);
     }
 

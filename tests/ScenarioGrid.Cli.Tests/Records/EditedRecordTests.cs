@@ -30,6 +30,7 @@ public sealed class EditedRecordTests(SmallRun small) : IDisposable
         Assert.Equal([run[copy]], ListCopies(run.Folder));
         Assert.Equal(edited, File.ReadAllText(run[copy]));
         Assert.Contains(run[copy], ended.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("scenariogrid resume", ended.Error, StringComparison.Ordinal);
         Assert.Equal(File.ReadAllText(Path.Combine(small.Run, file)), File.ReadAllText(run[file]));
     }
 

@@ -9,6 +9,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Remote;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Kernel.Components;
+using ScenarioGrid.Reporting.Formatting;
 
 namespace ScenarioGrid.Cli.Commands.Cluster;
 
@@ -82,7 +83,7 @@ internal static class SubmitCommand
         Campaign campaign, SubmitResponse response, string output, bool isDetached, Terminal terminal)
     {
         var repeatNote = response.IsNew ? "" : ", already submitted";
-        terminal.WriteMessage(FormattableString.Invariant($"{response.Campaign}: {response.Cells} configurations ")
+        terminal.WriteMessage($"{response.Campaign}: {Prose.Count(response.Cells, "configuration")} "
             + FormattableString.Invariant($"x {campaign.PathsText} paths x {campaign.Ticks} ticks{repeatNote}"));
         if (response.IsNew)
         {

@@ -27,7 +27,7 @@ internal static class CellName
         var report = await run.FindReportAsync();
         var isRefused = name == Recommended
             && report is null or { ChosenCell: not null, Action: RecommendedAction.None };
-        var cell = report?.ChosenCell ?? (columns.Grid.Count == 1 ? 0 : null);
+        var cell = await (name == Recommended ? run.FindChosenCellAsync() : run.FindDefaultCellAsync());
         var cause = report is null ? "has no stored recommendation" : "recommends no configuration";
         return (isRefused ? null : cell) ?? throw new CommandException(
             ExitCode.Usage, $"{run.Record.Id} {cause}; name one by its number");

@@ -199,7 +199,10 @@ internal static class CompareCommand
         if (judged.Length > 0)
         {
             Terminal.WriteLine();
-            terminal.WriteTable(["LIMIT, AS JUDGED", from, to], [.. judged.Select(CreateRow)]);
+            TextValue GetStatus(Func<ComparedLimit, JudgedLimit?> side) =>
+                judged.Select(side).OfType<JudgedLimit>().FirstOrDefault()?.CellText ?? "no limits";
+            TextValue[] status = ["all limits and checks", GetStatus(pair => pair.From), GetStatus(pair => pair.To)];
+            terminal.WriteTable(["LIMIT, AS JUDGED", from, to], [.. judged.Select(CreateRow), status]);
         }
 
         Terminal.WriteLine();

@@ -4,11 +4,15 @@
 
   const fontSize = 11.5;
   const pointSize = 9;
+  const phoneWidth = 560;
+  const narrowRowHeight = { parallel: 62, spread: 36 };
   const fontFamily = getComputedStyle(document.body).fontFamily;
   const cross = 'path://M2 0L5 3L8 0L10 2L7 5L10 8L8 10L5 7L2 10L0 8L3 5L0 2Z';
   const symbols = { bad: cross, unsure: 'diamond' };
   const plainNumber = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 4 });
   const compactNumber = new Intl.NumberFormat('en-US', { maximumSignificantDigits: 4, notation: 'compact' });
+
+  const isStacked = view => view.getDom().classList.contains('stacked');
 
   // --- Text and colours ---
 
@@ -342,7 +346,8 @@
 
   function drawParallel(view, plot, colours, top) {
     const scales = plot.axes.map((axis, i) => createScale(axis, plot.lines.map(line => line.values[i])));
-    const gap = view.getWidth() / scales.length;
+    const isNarrow = isStacked(view);
+    const gap = isNarrow ? (view.getHeight() - top) / scales.length : view.getWidth() / scales.length;
     const parallelAxis = scales.map((scale, dim) => {
       const axis = { ...createAxis(scale, colours), dim, z: 6, axisLine: { lineStyle: { color: colours.faint } } };
       Object.assign(axis.axisLabel, { color: colours.ink, textBorderColor: colours.panel, textBorderWidth: 3 });
@@ -354,12 +359,19 @@
       lineStyle: { color: colours[line.colour], width: line.isChosen ? 4 : 1, opacity: line.isChosen ? 1 : 0.4 },
     }));
     const style = { fill: colours.muted, align: 'center', width: gap - 10, height: 42, overflow: 'break' };
+    const nameAbove = (axis, i) =>
+      createText(axis.name, gap * (i + 0.5), top + 4, { ...style, lineOverflow: 'truncate' });
+    const nameInRow = (axis, i) => createText(axis.name, 0, top + gap * i + 8,
+      { fill: colours.ink, fontWeight: 600, backgroundColor: colours.panel });
+
+    // On a phone, the axes are stacked, so that the reader reaches all of them by scrolling the page.
     view.setOption({
-      parallel: { left: gap / 2, right: gap / 2, top: top + 56, bottom: 12 },
+      parallel: isNarrow
+        ? { layout: 'vertical', left: 30, right: 30, top: top + 26, bottom: gap - 26 }
+        : { left: gap / 2, right: gap / 2, top: top + 56, bottom: 12 },
       parallelAxis,
       series: [{ type: 'parallel', progressive: 0, data }],
-      graphic: plot.axes.map((axis, i) =>
-        createText(axis.name, gap * (i + 0.5), top + 4, { ...style, lineOverflow: 'truncate' })),
+      graphic: plot.axes.map(isNarrow ? nameInRow : nameAbove),
     });
   }
 
@@ -372,6 +384,7 @@
     const rowHeight = Math.min(48, (view.getHeight() - top - 6) / losses.length);
     const start = (top + 6 + view.getHeight() - rowHeight * losses.length) / 2;
     const middle = start + rowHeight * losses.length / 2;
+    const isNarrow = isStacked(view);
     const names = losses.map(loss => (rowHeight >= 32 && loss.type ? `${loss.name}\n${loss.type}` : loss.name));
     const nameWidth = Math.min((source ? 0.3 : 0.4) * width, Math.max(...names.map(name => measureText(name))) + 4);
     const textWidth = Math.max(...losses.map(loss => measureText(loss.text)));
@@ -413,11 +426,23 @@
       const stroke = loss.after > 0 ? colours.accent : colours.faint;
       graphic.push({ type: 'bezierCurve', silent: true, shape, style: { stroke, lineWidth: 1.5 } });
     }
-    const height = rowHeight * losses.length;
+    // On a phone, each name has a line of its own above its bar.
+    const nameAbove = (loss, row) => {
+      const room = { fill: colours.ink, width: width - left - 8, overflow: 'truncate' };
+      const full = loss.type ? `${loss.name}, ${loss.type}` : loss.name;
+      const name = measureText(full) < room.width ? full : loss.name;
+      return createText(name, left + 6, start + rowHeight * (row + 0.5) - 15, room);
+    };
+    const place = isNarrow ? { left: left + 6, top: start + 7 } : { left: left + nameWidth + 12, top: start };
+    if (isNarrow) graphic.push(...losses.map(nameAbove));
+
     view.setOption({
-      grid: { left: left + nameWidth + 12, right: textWidth + 14, top: start, height, outerBoundsMode: 'none' },
+      grid: { ...place, right: textWidth + 14, height: rowHeight * losses.length, outerBoundsMode: 'none' },
       xAxis: { show: false, max: 'dataMax' },
-      yAxis: [labels(names, { width: nameWidth, overflow: 'truncate' }), labels(losses.map(loss => loss.text))],
+      yAxis: [
+        labels(names, { show: !isNarrow, width: nameWidth, overflow: 'truncate' }),
+        labels(losses.map(loss => loss.text)),
+      ],
       series: [bars('before', colours.faint), bars('after', losses[0].type ? colours.accent : colours.bad)],
       graphic,
     });
@@ -452,7 +477,7 @@
   function drawFlow(view, plot, colours, top) {
     const area = { x: 0, y: top + 6, width: view.getWidth(), height: view.getHeight() - top - 8 };
     const isWide = area.width >= 560;
-    const box = { width: Math.min(116, area.width / (isWide ? 6 : 3.3)), height: 44 };
+    const box = { width: Math.min(116, isWide ? area.width / 6 : area.width / 3 - 3), height: isWide ? 44 : 54 };
     const places = layOutFlow(plot, area, box, isWide);
     const edges = [plot.theft, plot.sale, plot.loan, plot.liquidation].filter(Boolean);
     const largest = Math.max(...edges.map(edge => edge.dollars));
@@ -468,17 +493,21 @@
     };
     const link = (edge, from, to, [dx, dy], align, isHorizontal) => (edge ? [
       curve(from, to, edge.dollars / largest, isHorizontal),
-      createText(edge.text, (from[0] + to[0]) / 2 + dx, (from[1] + to[1]) / 2 + dy,
+      createText(isWide ? edge.text : edge.text.replace(/ (?=[≥$])/, '\n'),
+        (from[0] + to[0]) / 2 + dx, (from[1] + to[1]) / 2 + dy,
         { fill: colours.ink, align, verticalAlign: 'middle', stroke: colours.panel, lineWidth: 2.5 }),
     ] : []);
     const node = (item, [x, y]) => {
       if (!item) return [];
       const shape = { x: x - box.width / 2, y: y - box.height / 2, ...box, r: 6 };
       const style = { align: 'center', width: box.width - 6, overflow: 'truncate' };
+      const wraps = !isWide && measureText(item.text) > style.width;
+      const text = wraps ? item.text.replace(/(?<=\d\S*) /, '\n') : item.text;
+      const middle = wraps ? y - 7 : y;
       return [
         { type: 'rect', z: 10, silent: true, shape, style: { fill: item.isLoser ? colours['bad-back'] : colours.grid } },
-        createText(item.name, x, y - (item.text ? 15 : 7), { ...style, fill: colours.ink, fontWeight: 600 }),
-        createText(item.text, x, y + 1, { ...style, fill: colours.muted }),
+        createText(item.name, x, middle - (item.text ? 15 : 7), { ...style, fill: colours.ink, fontWeight: 600 }),
+        createText(text, x, middle + 1, { ...style, fill: colours.muted }),
       ];
     };
     const { source, thief, lender, venue, pools } = places;
@@ -523,13 +552,13 @@
   }
 
   const getMinWidth = plot => 130 * (plot.axes?.length ?? 0);
+  const getNarrowHeight = plot => (narrowRowHeight[plot.type] ?? 0) * ((plot.axes ?? plot.losses)?.length ?? 0);
 
   class ChartFigure extends HTMLElement {
     connectedCallback() {
       this.chart = JSON.parse(this.querySelector('script').textContent);
       this.picker = this.querySelector('select');
       this.canvas = this.querySelector('.plot');
-      this.canvas.style.minWidth = `${getMinWidth(this.plot)}px`;
       this.picker?.addEventListener('change', () => this.redraw());
       this.querySelector('button').addEventListener('click', () => this.saveImage());
       this.observer = new ResizeObserver(() => this.redraw());
@@ -548,10 +577,32 @@
     // A chart in a folded section has no size, so it is first drawn when the section is opened.
     redraw() {
       if (this.canvas.clientWidth === 0) return;
+      this.fit();
       this.view ??= echarts.init(this.canvas, null, { renderer: 'svg' });
       this.view.clear();
       this.view.resize();
       draw(this.view, this.plot, readColours(this));
+    }
+
+    // On a phone, a chart with many axes or bars grows downwards instead of sideways.
+    fit() {
+      const frame = this.canvas.parentElement;
+      const height = document.body.clientWidth <= phoneWidth ? getNarrowHeight(this.plot) : 0;
+      this.canvas.classList.toggle('stacked', height > 0);
+      this.canvas.style.minWidth = height > 0 ? '' : `${getMinWidth(this.plot)}px`;
+      this.canvas.style.height = frame.style.minHeight = height > 0 ? `${Math.max(height + 6, 96)}px` : '';
+    }
+
+    // Returns one copy for each plot that is not selected, because paper has no list to choose from.
+    copyOtherPlots() {
+      const others = [...this.picker?.options ?? []].filter(option => !option.selected);
+      return others.map(({ index }) => {
+        const copy = this.cloneNode(true);
+        copy.querySelector('select').selectedIndex = index;
+        copy.querySelector('.plot').replaceChildren();
+        copy.querySelector('.plot').removeAttribute('_echarts_instance_');
+        return copy;
+      });
     }
 
     // The image is always light, and has one size whatever the window.
@@ -612,7 +663,13 @@
   // Printing uses the light colours and a fixed width, with every section unfolded.
   function preparePrint() {
     const closed = document.querySelectorAll('.fold:not([open])');
+    const copies = [...document.querySelectorAll('#configurations chart-figure')].flatMap(figure => {
+      const others = figure.copyOtherPlots();
+      figure.after(...others);
+      return others;
+    });
     const setPrinting = isPrinting => {
+      if (!isPrinting) copies.forEach(copy => copy.remove());
       closed.forEach(fold => fold.toggleAttribute('open', isPrinting));
       document.body.classList.toggle('light', isPrinting);
       document.body.classList.toggle('printing', isPrinting);

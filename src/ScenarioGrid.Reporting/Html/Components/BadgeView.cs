@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Reporting.Html.Components;
@@ -25,6 +26,9 @@ public sealed record BadgeView(string Text, string Style = "plain")
 
     /// <summary>Returns the badge for the reason of a configuration.</summary>
     public static BadgeView FromReason(StatusReason reason) => Create(VerdictWords.FromReason(reason));
+
+    /// <summary>Returns the badge of a text that has a verdict.</summary>
+    public static BadgeView FromText(TextValue value) => Create(value.Text, value.Verdict ?? Verdict.Undecided);
 
     private static BadgeView Create(VerdictWords words) => Create(words.Text, words.Style);
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Charts;
 using ScenarioGrid.Reporting.Formatting;
@@ -41,6 +42,9 @@ public sealed record GridView(
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
         var caption =
             sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". Red ones name a limit that they break." : ".");
+        var others = Enumerable.Range(0, summary.Parameters.Count).Except([down, across])
+            .Select(axis => SettingLabels.ToLowerCase(sweep.FormatSetting(sweep.Reported, axis))).ToList();
+        caption += others.Count == 0 ? "" : $" All have {Prose.List(others)}.";
         return new GridView(shown.Title, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,

@@ -93,7 +93,7 @@ internal sealed class InputsSection(ReportData data)
         TextValue[] CreateRow(ParameterInfo parameter, double value) =>
         [
             parameter.Name,
-            IsSwept(name, parameter) ? "swept" : ReportData.ParameterText(parameter, value),
+            IsSwept(name, parameter) ? "swept" : ReportData.FormatInput(parameter, value),
             DescribeOrigin(name, parameter),
         ];
 

@@ -123,12 +123,13 @@ public sealed class SummaryView
                 yield return (row with { Items = [.. row.Items.Take(count)] }, row.Items.Count - count);
             }
 
-            foreach (var row in Screen.Grid.Take(1).Prepend(Screen.Weakest).Where(row => row.Items.Count > 0))
+            var isLarge = Screen.Summary.Counts.Total > SummaryTables.MaxConfigurations;
+            foreach (var row in Screen.Grid.Take(isLarge ? 2 : 1).Prepend(Screen.Weakest).Where(r => r.Items.Count > 0))
             {
                 yield return (row, 0);
             }
 
-            if (Screen.Summary is { Counts.Total: > SummaryTables.MaxConfigurations, Limits.Count: > 0, Grid: null })
+            if (isLarge && Screen.Summary is { Limits.Count: > 0, Grid: null })
             {
                 yield return (SummaryTables.CountByStatus(Screen.Summary), 0);
             }

@@ -16,7 +16,7 @@ public sealed class FailureAdviceTests : IDisposable
     [Theory]
     [InlineData("between $6M and $18M", "sweep={bridge.bucketCapacity: [6M USD, 18M USD]}")]
     [InlineData("below $18M", "sweep={bridge.bucketCapacity: [18M USD, 22M USD]}")]
-    [InlineData("bridge.detectionTime", "bridge.detectionTime=2h")]
+    [InlineData("a lower bridge.detectionTime", "bridge.detectionTime=2h")]
     [InlineData("bridge.bucketCapacity", "sweep={}", "labels={}", "bridge.bucketCapacity=18M USD")]
     [InlineData("bridge.bucketCapacity", "sweep={bridge.bucketCapacity: [18M USD]}")]
     [InlineData("outflow limit $12M", "current={bridge.bucketCapacity: 6M USD}",
@@ -34,6 +34,20 @@ public sealed class FailureAdviceTests : IDisposable
         Assert.DoesNotContain(run.OutLines, line => line.StartsWith("Open", StringComparison.Ordinal));
         Assert.Contains("**Next:**", await File.ReadAllTextAsync(_folder["run/summary.md"]), StringComparison.Ordinal);
         Assert.Contains("<dt>Next", await File.ReadAllTextAsync(_folder["run/report.html"]), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("a higher bridge.bucketRate", "detectionTime", "uncertainties={rush.multiple: [150]}")]
+    [InlineData("a lower bridge.bucketRate", "outflow", "limits=[bridge.annualLoss < 100k USD]")]
+    public async Task The_advice_names_only_inputs_that_move_the_failing_limit(
+        string helpful, string idle, string setting)
+    {
+        await BridgeCampaign.RunAsync(_folder.Path, "run", setting);
+
+        var advice = Assert.Single(await FindAsync()).GetProperty("advice").GetString();
+
+        Assert.Contains(helpful, advice, StringComparison.Ordinal);
+        Assert.DoesNotContain($"bridge.{idle}", advice, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -17,11 +17,13 @@ public sealed class LargestBoxTests
             .Select(cell => new double[] { cell / (Levels * Levels), cell / Levels % Levels, cell % Levels });
         var cells = all.Where(_ => seed % 2 == 0 || random.Next(3) > 0).ToList();
         bool[] isWanted = [.. cells.Select(cell => random.NextDouble() < 1.1 - cell.Sum() / 20)];
-        var search = new LargestBox(new SettingLevels(cells.Count, 3, cells), isWanted);
+        int? anchor = seed % 4 < 2 ? Array.LastIndexOf(isWanted, true) : null;
+        var search = new LargestBox(new SettingLevels(cells.Count, 3, cells), isWanted, anchor);
         int Count(LevelRange[] box)
         {
             var inside = Enumerable.Range(0, cells.Count).Where(row => search.Contains(box, row)).ToList();
-            return inside.TrueForAll(row => isWanted[row]) ? inside.Count : 0;
+            var hasAnchor = anchor is null || inside.Contains(anchor.Value);
+            return hasAnchor && inside.TrueForAll(row => isWanted[row]) ? inside.Count : 0;
         }
 
         var ranges = Enumerable.Range(0, Levels)
