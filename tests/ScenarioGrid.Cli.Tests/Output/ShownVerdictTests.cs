@@ -26,10 +26,12 @@ public sealed class ShownVerdictTests : IDisposable
         (await RunAsync(name)).Expect(exit);
 
         Assert.Equal(reasons.Split(' '), await VerdictOutputs.AssertAgreementAsync(Run));
-        var compared = await ComparedRun.ReadAsync(FolderRecord.Open(Run, BuiltInComponents.Catalog));
+        var record = FolderRecord.Open(Run, BuiltInComponents.Catalog);
+        var compared = await ComparedRun.ReadAsync(record, takesChoice: false);
         var badge = BadgeView.FromReason(reasons == "hidden-loss" ? StatusReason.HiddenLoss : StatusReason.Checked);
         Assert.Equal(badge, compared.Verdict);
-        Assert.Equal([badge], compared.Limits.Select(limit => BadgeView.FromReason(limit.Reason)).Distinct());
+        var word = reasons == "hidden-loss" ? "met" : "pass";
+        Assert.Equal([word], compared.Limits.Select(limit => limit.VerdictText.Text).Distinct());
     }
 
     [Fact]

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using ScenarioGrid.Cli.Commands.Runs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Client.Security;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Models;
 using ScenarioGrid.Reporting.Summary;
 using ScenarioGrid.Runs;

@@ -523,7 +523,7 @@
           : link(plot.sale, thief, venue, plot.lender ? [6, -16] : [18, 0], 'left')),
         ...(isWide
           ? link(liquidation, lender, venue, [-16, 0], 'right', false)
-          : link(liquidation, lender, venue, [0, -18], 'center', true)),
+          : link(liquidation, lender, venue, [0, -25], 'center', true)),
         ...plot.pools.map((pool, i) => curve(venue, pools[i], pool.share * sold)),
         ...['source', 'thief', 'lender', 'venue'].flatMap(name => node(plot[name], places[name])),
         ...plot.pools.flatMap((pool, i) => node(pool.node, pools[i])),

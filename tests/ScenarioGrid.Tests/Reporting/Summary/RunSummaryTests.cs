@@ -214,6 +214,31 @@ public class RunSummaryTests
         Assert.Equal(expected, string.Join("; ", rows));
     }
 
+    [Theory]
+    [InlineData(1.2e6, 1.2e6)]
+    [InlineData(0.9e6, 1e6)]
+    public void The_table_shows_the_judged_figure_even_if_a_check_hardly_moves_it(double tactic, double judged)
+    {
+        var evidence = new DecisionEvidence { AttackCases = [CreateTactic(1, tactic, profit: 1, Verdict.Pass)] };
+        var summary = Summarise(Create([0.5e6, 1e6, 9e6], evidence: evidence, objective: "maximise"));
+        ComparedColumn[] columns = [new(CellRole.TooTight, summary.Configurations[0]), summary.Reported!];
+
+        var row = new SummaryScreen(summary with { Columns = columns }).Rows[0];
+
+        Assert.Equal([0.5e6, judged], row.Readings.Select(reading => reading.Value));
+        Assert.Equal(judged / 8e6, row.Reported.Share);
+    }
+
+    [Theory]
+    [InlineData(1 + 1e-15, false)]
+    [InlineData(1.01, true)]
+    public void A_stress_case_decides_only_if_it_differs_by_more_than_rounding(double factor, bool decides)
+    {
+        var summary = Summarise(Create([1e6, 2e6, 3e6], stressFactor: factor));
+
+        Assert.Equal(decides, summary.Scenario.Any(named => named.IsStressCase));
+    }
+
     [Fact]
     public void An_undecided_figure_is_printed_with_its_interval() =>
         Assert.Contains("$7.99M ($7.9M to $8.1M) ?", Create([7.99e6, 9e6, 10e6]).Print());
