@@ -25,11 +25,12 @@ internal sealed class ChoiceFindings(ReportData data, RunSummary summary)
         const string Room = "the most neighbours within the limits";
         var tieBreak = summary.Today is null ? Room : "the smallest change from today";
         var goal = choice.PrimaryObjective is { } primary ? summary.Objectives[primary].ShortLabel : null;
+        var priced = data.Campaign.Objectives.Any(other => other.Worth is not null) ? " and the priced objectives" : "";
         var text = (choice.Reason, goal) switch
         {
             (DecisionReason.LargestSafeCap, _) => "It has the largest cap that holds",
             (_, null) => $"No objective is set, so the choice has {tieBreak}",
-            _ => $"Best on {goal} within the limits; near ties go to {tieBreak}",
+            _ => $"Best on {goal}{priced}; near ties go to {tieBreak}",
         };
         var detail = "Configurations that a check rejected do not count."
             + (goal is null ? " Another one can have more headroom on every limit." : "");

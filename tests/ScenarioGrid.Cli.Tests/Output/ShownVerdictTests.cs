@@ -27,10 +27,10 @@ public sealed class ShownVerdictTests : IDisposable
 
         Assert.Equal(reasons.Split(' '), await VerdictOutputs.AssertAgreementAsync(Run));
         var record = FolderRecord.Open(Run, BuiltInComponents.Catalog);
-        var compared = await ComparedRun.ReadAsync(record, takesChoice: false);
+        var compared = await ComparedRun.ReadAsync(record, takesChoice: true);
         var badge = BadgeView.FromReason(reasons == "hidden-loss" ? StatusReason.HiddenLoss : StatusReason.Checked);
         Assert.Equal(badge, compared.Verdict);
-        var word = reasons == "hidden-loss" ? "met" : "pass";
+        var word = reasons == "hidden-loss" ? "open (hidden loss)" : "pass";
         Assert.Equal([word], compared.Limits.Select(limit => limit.VerdictText.Text).Distinct());
     }
 

@@ -114,8 +114,8 @@ public partial class CompareTests
         Assert.EndsWith("pass -> met", FindRow(rows, "judged,bridge.stolen"), StringComparison.Ordinal);
         Assert.DoesNotContain(rows, row => row.StartsWith("setting,bridge.bucketCapacity,", StringComparison.Ordinal));
         Assert.Matches(@"(?s)id=""campaigns"".*>\s*swept\s*</td>\s*<td[^>]*>\s*12M USD", page);
-        Assert.Contains("limit missing", page.Split("id=\"limits\"")[0], StringComparison.Ordinal);
-        Assert.DoesNotContain("limit missing", page.Split("id=\"limits\"")[1], StringComparison.Ordinal);
+        Assert.Contains("badge undecided", page.Split("id=\"limits\"")[0], StringComparison.Ordinal);
+        Assert.DoesNotContain("badge undecided", page.Split("id=\"limits\"")[1], StringComparison.Ordinal);
     }
 
     [Fact]

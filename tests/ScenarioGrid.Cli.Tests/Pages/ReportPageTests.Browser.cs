@@ -158,11 +158,14 @@ public sealed class ReportPageTests
         var last = page.Locator(".plot").GetByText("Axis 7");
         await Expect(last).Not.ToBeInViewportAsync();
 
-        await touch.SendAsync("Input.synthesizeScrollGesture", new()
+        for (var step = 0; step <= 10; step++)
         {
-            ["x"] = width - 60, ["y"] = 400, ["gestureSourceType"] = "touch", ["speed"] = 4000,
-            [width > 560 ? "xDistance" : "yDistance"] = width > 560 ? -600 : -380,
-        });
+            var point = width > 560 ? new { x = 640 - 55 * step, y = 400 } : new { x = 300, y = 400 - 35 * step };
+            await touch.SendAsync("Input.dispatchTouchEvent", new()
+            {
+                ["type"] = step == 0 ? "touchStart" : "touchMove", ["touchPoints"] = new[] { point },
+            });
+        }
 
         await Expect(last).ToBeInViewportAsync();
     }

@@ -501,7 +501,7 @@
       if (!item) return [];
       const shape = { x: x - box.width / 2, y: y - box.height / 2, ...box, r: 6 };
       const style = { align: 'center', width: box.width - 6, overflow: 'truncate' };
-      const wraps = !isWide && measureText(item.text) > style.width;
+      const wraps = measureText(item.text) > style.width - 2;
       const text = wraps ? item.text.replace(/(?<=\d\S*) /, '\n') : item.text;
       const middle = wraps ? y - 7 : y;
       return [

@@ -38,11 +38,12 @@ public sealed class FailureAdviceTests : IDisposable
 
     [Theory]
     [InlineData("a higher bridge.bucketRate", "detectionTime", "uncertainties={rush.multiple: [150]}")]
-    [InlineData("a lower bridge.bucketRate", "outflow", "limits=[bridge.annualLoss < 100k USD]")]
+    [InlineData("a lower bridge.bucketRate", "outflow", "limits=[bridge.annualLoss < 100k USD]",
+        "sweep={bridge.bucketCapacity: [12M USD]}")]
     public async Task The_advice_names_only_inputs_that_move_the_failing_limit(
-        string helpful, string idle, string setting)
+        string helpful, string idle, params string[] overrides)
     {
-        await BridgeCampaign.RunAsync(_folder.Path, "run", setting);
+        await BridgeCampaign.RunAsync(_folder.Path, "run", overrides);
 
         var advice = Assert.Single(await FindAsync()).GetProperty("advice").GetString();
 
