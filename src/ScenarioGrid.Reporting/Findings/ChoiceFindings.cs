@@ -13,7 +13,9 @@ internal sealed class ChoiceFindings(ReportData data, RunSummary summary)
     public IEnumerable<LabelledFinding> List() =>
         data.Assessment.IsUnreliable ? [] : new[] { ExplainChoice(), OfferCheck() }.OfType<LabelledFinding>();
 
-    /// <remarks>It follows <see cref="DecisionRule"/>. The table of a small sweep shows the reason by itself.</remarks>
+    /// <remarks>
+    /// It follows <see cref="DecisionRule"/>. The first screen needs it only for a large sweep without an objective.
+    /// </remarks>
     private LabelledFinding? ExplainChoice()
     {
         if (summary.Reported is not { Role: CellRole.Recommended } reported || summary.Limits.Count == 0
@@ -34,7 +36,8 @@ internal sealed class ChoiceFindings(ReportData data, RunSummary summary)
         };
         var detail = "Configurations that a check rejected do not count."
             + (goal is null ? " Another one can have more headroom on every limit." : "");
-        var topic = summary.Counts.Total > SummaryTables.MaxConfigurations ? FindingTopic.Why : FindingTopic.Background;
+        var isUnexplained = goal is null && summary.Counts.Total > SummaryTables.MaxConfigurations;
+        var topic = isUnexplained ? FindingTopic.Why : FindingTopic.Background;
         var advice = goal is null ? "Add an objective to rank them by a figure." : "";
         return new LabelledFinding(topic, text, detail, advice)
         {

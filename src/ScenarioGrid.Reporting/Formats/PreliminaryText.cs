@@ -6,20 +6,10 @@ using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Formats;
 
-/// <summary>The figures of the grid, the current configuration and the proposal, before any check.</summary>
+/// <summary>The figures of the current configuration and the proposal, before the run has checked them.</summary>
 /// <remarks>They have no verdict, because tactics, assumptions and the time step can still change it.</remarks>
 public static class PreliminaryText
 {
-    /// <summary>Returns a heading and its lines for each subject that has a result.</summary>
-    public static string[][] Describe(RunFolder run)
-    {
-        const string Heading = "The grid so far (the report below is updated less often):";
-        var hasGrid = run.Campaign.Limits.Count > 0 && run.Grid.SweptAxes.Count > 1;
-        string[] grid = hasGrid ? [Heading, .. GridText.ListLines(StoredRun.Analyse(run))] : [];
-        var cells = run.Campaign.FirstCells.Select(cell => Describe(run, cell));
-        return [.. cells.Append(grid).Where(lines => lines.Length > 1)];
-    }
-
     /// <summary>Returns a heading and a line for each limit or, without limits, each objective.</summary>
     /// <returns>The lines, or none if the cell has no result yet or the campaign has no criteria.</returns>
     public static string[] Describe(RunFolder run, long cell)

@@ -131,9 +131,10 @@ public static class SummaryTables
                 "Rows", $"The table has {share} configurations. Others are compared, named or close to the best.");
         }
 
-        foreach (var finding in summary.Findings.Where(finding => finding.Code == FindingCode.HoldsSoFar))
+        foreach (var finding in summary.Findings.Where(own => own.Code is FindingCode.Chosen or FindingCode.HoldsSoFar))
         {
-            yield return new TextNote("Not checked", finding.ToString()) { Command = finding.Command };
+            var label = finding.Code == FindingCode.Chosen ? "Choice" : "Not checked";
+            yield return new TextNote(label, finding.ToString()) { Command = finding.Command };
         }
     }
 

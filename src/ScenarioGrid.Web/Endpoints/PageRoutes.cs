@@ -6,7 +6,6 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using ScenarioGrid.Client.Contracts;
-using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Http;
 using ScenarioGrid.Web.Pages;
@@ -177,7 +176,7 @@ internal static class PageRoutes
         var preliminary =
             status is { IsRunning: true, HasReport: true, Done: <= MaxPreliminaryCells, OtherVersion: null }
             ? await cache.GetOrComputeAsync(
-                run, RunCache.Interim, http.Caller(), PreliminaryText.Describe, http.RequestAborted)
+                run, RunCache.Interim, http.Caller(), InterimFigures.Describe, http.RequestAborted)
             : [];
         var warnings = run.Summary.State == "completed"
             ? await cache.GetOrReadAsync(run, "damage", http.Caller(), CheckReportAsync, http.RequestAborted)
