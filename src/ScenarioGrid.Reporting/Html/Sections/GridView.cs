@@ -40,10 +40,9 @@ public sealed record GridView(
 
         Row[] rows = [.. sweep.GetNeighbours(down, MaxRows).Select(CreateRow).Reverse()];
         var count = rows.Sum(row => row.Squares.Count(square => square.Tooltip is not null));
-        var caption = sweep.DescribeSample(count) + (summary.Limits.Count > 1 ? ". Red: the broken limit." : ".");
         var others = Enumerable.Range(0, summary.Parameters.Count).Except([down, across])
             .Select(axis => SettingLabels.ToLowerCase(sweep.FormatSetting(sweep.Reported, axis))).ToList();
-        caption += others.Count == 0 ? "" : $" All have {Prose.List(others)}.";
+        var caption = $"{sweep.DescribeSample(count)}." + (others.Count == 0 ? "" : $" All have {Prose.List(others)}.");
         return new GridView(shown.Title, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,
