@@ -35,7 +35,7 @@ public sealed class PathTable(RunFolder folder) : IPathSink
 
     /// <summary>
     /// Returns the values of each measure on every path of a cell's base case. Returns null if the run did not store
-    /// them.
+    /// them all, as in a cell that stopped early.
     /// </summary>
     public static double[][]? ReadBaseCase(RunFolder folder, long cell)
     {
@@ -47,6 +47,7 @@ public sealed class PathTable(RunFolder folder) : IPathSink
 
         var cases = new PathTable(folder).Read(GetPath(folder, BaseCaseTable, cell));
         return cases is [var baseCase, ..] && !baseCase.Values.Contains(null)
+            && baseCase.Count >= folder.Campaign.Paths
             ? [.. baseCase.Values.OfType<double[]>()]
             : null;
     }
