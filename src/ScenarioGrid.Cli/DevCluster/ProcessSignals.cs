@@ -15,7 +15,7 @@ internal static class ProcessSignals
     {
         if (!OperatingSystem.IsWindows())
         {
-            stamp.Signal(PosixSignal.SIGTERM);
+            stamp.Stop(process => process.Signal(PosixSignal.SIGTERM));
         }
         else if (stamp.IsAlive && !StopEvent.TrySet(stamp.Pid))
         {
@@ -24,16 +24,16 @@ internal static class ProcessSignals
     }
 
     /// <summary>Ends the process immediately, unless it has exited.</summary>
-    public static void Kill(this ProcessStamp stamp) => stamp.Signal(PosixSignal.SIGKILL);
+    public static void Kill(this ProcessStamp stamp) => stamp.Stop(process => process.Kill());
 
-    private static void Signal(this ProcessStamp stamp, PosixSignal signal)
+    private static void Stop(this ProcessStamp stamp, Action<Process> signal)
     {
         try
         {
             using var process = Process.GetProcessById(stamp.Pid);
             if (stamp.IsAlive)
             {
-                process.Signal(signal);
+                signal(process);
             }
         }
         catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)

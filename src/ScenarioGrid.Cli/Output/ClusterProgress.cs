@@ -82,9 +82,9 @@ internal sealed class ClusterProgress(Terminal terminal)
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var open = status.Open > 0 ? Invariant($", {status.Open} open") : "";
-        return Invariant($"{status.Campaign} {FormatState(status.State)}{duration}: ")
-            + Invariant($"{status.Done}/{status.Cells} configurations, ")
-            + Invariant($"{status.Failed} failed{disputed}{passing}{open}{stored}{repeated}{hash}{reason}")
+        var counts = Invariant($"{status.Done}/{status.Cells} configurations, {status.Failed} failed")
+            + $"{disputed}{passing}{open}{stored}{repeated}";
+        return $"{status.Campaign} {FormatState(status.State)}{duration}: {counts}{hash}{reason}"
             + $"; status: {status.Status.ToCode()}";
     }
 

@@ -202,7 +202,7 @@ public sealed class RuleFormulaTests
     {
         var inputs = new WhatIfInputs(TestCampaigns.Parse(Create($"fee: 2 %, {Measure("fee")}")));
 
-        var changed = inputs.Apply(new Dictionary<string, string> { ["r.fee"] = "3 %" });
+        var changed = TestCampaigns.Parse(WhatIfEditor.Apply(inputs, [new(EditKind.Today, "r.fee", "3 %")]));
 
         Assert.Equal(0.03, Estimate(changed, "r.x.mean"), tolerance: 1e-12);
     }

@@ -136,7 +136,7 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
             : new TableStart(header.Number, delimiter);
     }
 
-    /// <summary>Reads the first rows that have a delimiter. Where a row ends does not depend on the delimiter.</summary>
+    /// <summary>Reads the first rows that have a delimiter. Where a row ends does not depend on which.</summary>
     private List<(int Line, string Text)> ReadLeadingRows()
     {
         var rows = Scan(stream, CreateOptions(',')).Select(row => (row.Line, Text: row.Reader.Current.ToString()));

@@ -91,8 +91,8 @@ internal sealed partial class PriceColumns
     private bool HasHeaderAboveTimes =>
         HeaderRows > 0 && _firstRow.Count == Count && IsTime(GetTime(_firstRow), _options.DateFormat);
 
-    /// <summary>Returns 2 for a header that can be read, 1 for another row with a usual name, and otherwise 0.</summary>
-    /// <remarks>Data never starts a table below another row, which may be a header with a name such as volume.</remarks>
+    /// <summary>Returns 2 for a readable header, 1 for another row with a usual name, and otherwise 0.</summary>
+    /// <remarks>Data never starts a table below another row, which may be a header that names a volume.</remarks>
     public static int Rank(IReadOnlyList<SourceRow> head, PriceFileOptions options)
     {
         var usualNames = TimeNames.Concat(CloseNames).Concat(SymbolNames);

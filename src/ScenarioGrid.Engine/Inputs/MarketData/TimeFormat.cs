@@ -76,9 +76,9 @@ public sealed partial class TimeFormat
         return [unit >= 0 ? new TimeFormat(dateFormat, [], UnitsPerSecond[unit]) : WithClock(dateFormat)];
     }
 
-    /// <summary>Returns the format of a column, or several formats if they read some of its cells differently.</summary>
+    /// <summary>Returns the format of a column, or several if they read some of its cells differently.</summary>
     /// <remarks>A cell that fits no format decides nothing. The caller reports it when it parses the column.</remarks>
-    /// <param name="cells">The cells. They are read only until one format remains, which is usually at the first.</param>
+    /// <param name="cells">The cells. They are read only until one format remains, usually at the first.</param>
     /// <param name="dateFormat">The user's choice, or null.</param>
     internal static List<TimeFormat> Detect(IEnumerable<string> cells, string? dateFormat = null)
     {

@@ -81,7 +81,7 @@ public class EmptySlotTests
         Assert.Equal(isOptional, inputs.All.Single(input => input.Name == slot).Choices.Contains("none"));
         if (isOptional)
         {
-            var changed = inputs.Apply(new Dictionary<string, string> { [slot] = "none" });
+            var changed = TestCampaigns.Parse(WhatIfEditor.Apply(inputs, [new(EditKind.Proposed, slot, "none")]));
             var settings = new ScenarioPlan(changed).Cells.Settings(changed.Proposal!.Value);
             Assert.Equal("none", changed.Sweep.Axes[0].FormatValue(settings[0]));
         }

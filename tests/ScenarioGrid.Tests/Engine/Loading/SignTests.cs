@@ -100,7 +100,7 @@ public class SignTests
         [
             campaign.WithPaths(32).Text,
             CanonicalText.From(campaign.Text),
-            form.Apply(new Dictionary<string, string> { ["move.size"] = size }).Text,
+            WhatIfEditor.Apply(form, [new(EditKind.Today, "move.size", size)]),
         ];
 
         foreach (var text in texts)
