@@ -61,11 +61,15 @@ internal static class RemedySearch
         var changed = probes.Select(probe => stated with { Overrides = [.. stated.Overrides, probe.Input] });
         var results = probes.Count == 0 ? [] : runner.Run([stated, .. changed]);
 
-        IEnumerable<InputEffect> Rank(int limit) => probes.Zip(results.Skip(1))
-            .Select(pair => (Probe: pair.First, Gain: GetGain(campaign, limit, results[0], pair.Second)))
-            .Where(trial => trial.Gain >= MinGain).OrderByDescending(trial => trial.Gain)
-            .Select(trial => new InputEffect(cell.Index, limit, trial.Probe.Input.Key, trial.Probe.IsHigher))
-            .DistinctBy(effect => effect.Key);
+        IEnumerable<InputEffect> Rank(int limit)
+        {
+            var gains = results.Skip(1).Select(result => GetGain(campaign, limit, results[0], result));
+            var helpful = probes.Zip(gains, (probe, gain) => (Probe: probe, Gain: gain))
+                .Where(trial => trial.Gain >= MinGain).OrderByDescending(trial => trial.Gain);
+            return helpful.Select(trial => trial.Probe).DistinctBy(probe => probe.Input.Key)
+                .Select(probe => new InputEffect(cell.Index, limit, probe.Input.Key, probe.IsHigher));
+        }
+
         return [.. breaches.Select(breach => breach.Limit).Distinct().SelectMany(Rank)];
     }
 

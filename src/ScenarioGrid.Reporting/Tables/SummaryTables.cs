@@ -39,9 +39,9 @@ public static class SummaryTables
         bool IsInRegion(ConfigurationSummary c) => c.Cell < summary.Grid?.Cells && region?.Contains(c.Settings) == true;
         var hasGoal = summary.Objectives.Any(objective => objective.IsHigherBetter is not null);
 
-        var ranked = summary.Configurations.Where(c => c.Error is null && summary.Counts.Total > 1)
-            .OrderByDescending(c => (roles.ContainsKey(c.Cell), c.Name is not null, hasGoal && c.OnFrontier == true))
-            .ThenByDescending(c => (IsInRegion(c), c.OnFrontier))
+        var byRole = summary.Configurations.Where(c => c.Error is null && summary.Counts.Total > 1)
+            .OrderByDescending(c => (roles.ContainsKey(c.Cell), c.Name is not null, hasGoal && c.OnFrontier == true));
+        var ranked = byRole.ThenByDescending(c => (IsInRegion(c), c.OnFrontier))
             .ThenByDescending(c => c.BindingLimit is { } limit ? c.Limits[limit].Slack : default).ToList();
         var count = Math.Clamp(ranked.FindLastIndex(IsInRegion) + 1, MaxConfigurations, MaxRegionRows);
         var shown = ranked.Take(count).OrderBy(c => c.Cell).ToList();

@@ -63,7 +63,7 @@ public sealed class PerpetualBookTests : IDisposable
 
         var errors = _problems.Sorted().Where(problem => problem.Message.Contains("accountValue"));
         Assert.Equal(line, errors.SingleOrDefault()?.Line);
-        Assert.Equal(line is null ? 1500.0 : null, campaign is null ? null : GetBook(campaign).Accounts[0].Equity);
+        Assert.Equal(line is null ? 1500 : 0, campaign is null ? 0 : GetBook(campaign).Accounts[0].Equity);
     }
 
     [Fact]
