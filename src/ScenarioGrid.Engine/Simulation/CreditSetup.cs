@@ -46,6 +46,19 @@ internal sealed class CreditSetup(ScenarioPlan plan, double[] settings)
         bool StatesResources(InstanceSpec attack) => attack.Kind.Parameters
             .Where(known => known is { Role: ParameterRole.Resource, Name: not WellKnownNames.Parameters.MaxLoss })
             .All(known => attack.WrittenParameters.Contains(known.Name) || varied.Contains((attack.Name, known.Name)));
-        return wires.SelectMany(box => box.Wires).All(wire => StatesResources(Wired[wire.From.Instance]));
+        return wires.SelectMany(box => box.Wires).Select(wire => Wired[wire.From.Instance])
+            .All(attack => StatesResources(attack) && ReachesVenues(attack, Wired[lender]));
+    }
+
+    /// <summary>Returns true if an attack can buy its token at every venue at which a lender sells it.</summary>
+    /// <remarks>An attack that only a thin venue holds back proves nothing, because anyone could use a deeper one.
+    /// </remarks>
+    private bool ReachesVenues(InstanceSpec attack, InstanceSpec lender)
+    {
+        var system = new WiredSystem(plan, settings);
+        var own = system.FindVenues(attack).ToList();
+        var markets = own.ConvertAll(venue => system.FindMarket(venue)?.Name);
+        return system.FindVenues(lender).ExceptBy(own.Select(venue => venue.Name), venue => venue.Name)
+            .All(other => !markets.Contains(system.FindMarket(other)?.Name));
     }
 }

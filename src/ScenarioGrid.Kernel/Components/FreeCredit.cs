@@ -18,6 +18,10 @@ namespace ScenarioGrid.Kernel.Components;
 /// ignored, so the amount is an upper bound.
 /// </para>
 /// <para>
+/// The lender also loses the bonus for liquidating the attacker's collateral. That counts up to the free credit itself
+/// (assumed), because price impact keeps an attacker from borrowing everything for a small gain.
+/// </para>
+/// <para>
 /// The checks of a pass add it to the peak of the bad debt. While <see cref="Scope"/> is null it does not count, and
 /// no other member may be called. Credit that a staged attack can take is left to that attack.
 /// </para>
@@ -126,16 +130,21 @@ public sealed class FreeCredit(params IReadOnlyList<string> oracleSlots) : Part
     /// <param name="tick">The tick.</param>
     /// <param name="price">The collateral's price at the oracle and in the market.</param>
     /// <param name="offer">The loan-to-value ratio, and the dollars that can be borrowed within the caps.</param>
+    /// <param name="bonus">The liquidation bonus, as a share of the repaid debt.</param>
     /// <param name="loss">The bad debt of the simulated loans in dollars, at market prices.</param>
     /// <param name="i">Index of the vector of paths.</param>
     public Vec CountLoans(
-        in Tick tick, (Vec Oracle, Vec Market) price, (Vec LoanToValue, Vec Lendable) offer, Vec loss, int i)
+        in Tick tick, (Vec Oracle, Vec Market) price, (Vec LoanToValue, Vec Lendable) offer, double bonus,
+        Vec loss, int i)
     {
         Observe(tick, oracle: 0, price.Market, i);
         var loanPerToken = offer.LoanToValue * price.Oracle;
         var hasGap = loanPerToken > price.Market;
         var amount = hasGap.Any ? Vec.Where(hasGap, offer.Lendable * (1 - GetRange(0, i).High / loanPerToken)) : 0;
-        var all = new CreditOffer(amount, Oracle: 0, price.Oracle / price.Market, Asset: -1);
+        var all = new CreditOffer(amount, Oracle: 0, price.Oracle / price.Market, Asset: -1)
+        {
+            Bonus = (offer.Lendable - amount) * (bonus / (1 + bonus)),
+        };
         var isStaged = FindStaged(tick, hasGap, i);
         return Count(all with { Loss = Vec.Where(!isStaged, amount) }, all, loss, i);
     }
@@ -183,10 +192,11 @@ public sealed class FreeCredit(params IReadOnlyList<string> oracleSlots) : Part
 
         var isDoubtful = IsDoubtful(i);
         var doubted = all.Loss - Scope.AcceptedLoss;
-        var grows = isDoubtful & (doubted > 0) & (loss + doubted > pendingTotal);
+        var doubtedTotal = loss + doubted + Vec.Min(all.Bonus, doubted);
+        var grows = isDoubtful & (doubted > 0) & (doubtedTotal > pendingTotal);
         Store(Pending, grows, all with { Loss = doubted }, i);
-        pendingTotal = Vec.Select(grows, loss + doubted, Vec.Where(isDoubtful, pendingTotal));
-        return Vec.Max(loss + amount, missedTotal);
+        pendingTotal = Vec.Select(grows, doubtedTotal, Vec.Where(isDoubtful, pendingTotal));
+        return Vec.Max(loss + amount + Vec.Where(amount > 0, Vec.Min(unstaged.Bonus, amount)), missedTotal);
     }
 
     /// <summary>Includes a counted loss in the peak bad debt. Free credit must change nothing else.</summary>

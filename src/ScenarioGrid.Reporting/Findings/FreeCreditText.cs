@@ -20,8 +20,9 @@ internal static class FreeCreditText
         var time = finding.Figures["time"] > 0 ? $"after {Prose.Duration(finding.Figures["time"])}" : "from the start";
         var text = $"Anyone can take up to {FindingTemplates.Dollars(finding.GetFigure("takes"))} from {gap.Victim} "
             + $"{time}, when {gap.Oracle} reads {error} too {(ratio > 1 ? "high" : "low")}";
-        var details = $"This counts as bad debt, without the attacker's price impact. {breach}".TrimEnd();
-        return new LabelledFinding(FindingTopic.Open, text, details, Advise(finding, gap));
+        var details = "This and any liquidation bonus count as bad debt, without the attacker's price impact. "
+            + breach;
+        return new LabelledFinding(FindingTopic.Open, text, details.TrimEnd(), Advise(finding, gap));
     }
 
     private static string Advise(Finding finding, OracleGap gap)
@@ -33,8 +34,9 @@ internal static class FreeCreditText
             _ when gap.Attack is not null =>
                 $"For the exact loss, {asset}add this under \"stress\": - {gap.Attack}",
             _ when finding.Figures.ContainsKey("isStaged") =>
-                "State the budget and the speed of the staged borrower. If the gap lasts under three ticks, which that "
-                + "attack needs, choose safer settings or accept the loss with a higher limit.",
+                "State the budget and the speed of the staged borrower, and let it buy at the lender's router. If the "
+                + "gap lasts under three ticks, which that attack needs, choose safer settings or accept the loss with "
+                + "a higher limit.",
             _ => "Choose a safer oracle or safer terms, or accept the loss with a higher limit.",
         };
     }

@@ -94,7 +94,7 @@ internal static class RouteText
         // No budget keeps an attacker from a route that is free.
         if (cost == 0 && !finding.Figures.ContainsKey("capital"))
         {
-            return ("It costs nothing.", "Narrow the feed's deviation band or lower the LTV.");
+            return ("It costs nothing.", "Keep the oracle closer to the market, or lower the LTV.");
         }
 
         if (finding.Figures.ContainsKey("maxTakes"))

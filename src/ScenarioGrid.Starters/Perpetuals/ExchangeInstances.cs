@@ -28,8 +28,11 @@ internal static class ExchangeInstances
     {
         var venue = $"{{kind: aggregator-venue, {links},";
         var assumed = Dollars(Math.Max(DepthShare * interest.LargerSide, MinDepth));
+        var source = DepthShare * interest.LargerSide < MinDepth
+            ? "a guess"
+            : $"{Percent(DepthShare)} of the open interest";
         return depth is not null
             ? $"{venue} {depth.Format(price)}}}"
-            : $"{venue} depthAt2Percent: {assumed}}}  # ASSUMED: {Percent(DepthShare)} of the open interest";
+            : $"{venue} depthAt2Percent: {assumed}}}  # ASSUMED: {source}";
     }
 }

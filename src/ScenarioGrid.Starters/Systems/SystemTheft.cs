@@ -49,8 +49,8 @@ internal sealed class SystemTheft(SystemMember bridge, SystemWiring wiring)
 
     private string Router => $"router-{Token.Prefix}";
 
-    private string LenderNames =>
-        string.Join(", ", wiring.System.Protocols.Where(p => p.LendsAgainst(Token.Name)).Select(p => p.Member.Name));
+    private IEnumerable<SystemMember> Lenders =>
+        wiring.System.Protocols.Where(protocol => protocol.LendsAgainst(Token.Name)).Select(p => p.Member);
 
     private string Owner => $"{Bridge.Name}-owner";
 
@@ -65,6 +65,9 @@ internal sealed class SystemTheft(SystemMember bridge, SystemWiring wiring)
         writer.Stress.AddRange(FormatStress());
         ProposeLimits(writer, catalog);
     }
+
+    private static string Join(IEnumerable<SystemMember> members) =>
+        string.Join(", ", members.Select(member => member.Name));
 
     private IEnumerable<string> FormatInstances(IEnumerable<string> venues)
     {
@@ -86,7 +89,8 @@ internal sealed class SystemTheft(SystemMember bridge, SystemWiring wiring)
         yield return "# To add a guardian who freezes the token at the lenders, uncomment this and set the reaction.";
         yield return "# The alarm's amount should exceed most bursts of honest withdrawals.";
         yield return $"# {Bridge.Name}-guard: {{kind: outflow-guard, watched: {Bridge.Name}, reaction: 1h, hold: 1d, "
-            + $"sampleInterval: 6m, amount: {FormatAlarmAmount()}, freezes: [{LenderNames}]}}";
+            + $"sampleInterval: 6m, amount: {FormatAlarmAmount()}, "
+            + $"freezes: [{Join(Lenders.Where(m => !m.IsExchange))}]}}";
     }
 
     private IEnumerable<string> FormatStress()
@@ -96,7 +100,7 @@ internal sealed class SystemTheft(SystemMember bridge, SystemWiring wiring)
         yield return $"- {{at: {Onset}, name: {Breach}, shock: {cause}}}";
         yield return $"- {{at: {Onset}, name: {Sale}, attack: stolen-funds-sale, target: {Bridge.Name}, "
             + $"market: {Token.Market},";
-        yield return $"   venue: {Router}, pace: 1M USD/s, lenders: [{LenderNames}]}}";
+        yield return $"   venue: {Router}, pace: 1M USD/s, lenders: [{Join(Lenders)}]}}";
     }
 
     /// <summary>Proposes the limits that accept the theft itself, and the routes to it.</summary>

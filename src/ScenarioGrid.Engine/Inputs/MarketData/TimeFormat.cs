@@ -30,6 +30,7 @@ public sealed partial class TimeFormat
     [
         "yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyyMMdd", "d/M/yyyy", "M/d/yyyy", "d-M-yyyy", "M-d-yyyy", "d.M.yyyy",
         "d/M/yy", "M/d/yy", "yy/M/d", "d.M.yy", "MMM d, yyyy", "MMMM d, yyyy", "MMM d yyyy", "d MMM yyyy", "d-MMM-yyyy",
+        "d-MMM-yy",
     ];
 
     private static readonly string[] ClockPatterns =

@@ -656,7 +656,8 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var waterfall = LoanPool.Waterfall;
         var price = (Oracle: OraclePrice[i], Market: MarketPrice(i));
         var lendable = Vec.Min(Caps.Lendable[i], Caps.SupplyRoom[i] * price.Oracle * BorrowLimit[i]);
-        var loss = FreeCredit.CountLoans(tick, price, (BorrowLimit[i], lendable), waterfall.BadDebt[i] + openLoss, i);
+        var loss = FreeCredit.CountLoans(
+            tick, price, (BorrowLimit[i], lendable), _rules.PenaltyPerDebt, waterfall.BadDebt[i] + openLoss, i);
         FreeCredit.Raise(waterfall.PeakBadDebt, loss, i);
 
         var isUnprofitable = MispricedLoans.IsUnprofitable(price.Oracle / price.Market, _rules.PenaltyPerDebt);

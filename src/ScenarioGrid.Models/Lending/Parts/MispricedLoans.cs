@@ -143,6 +143,7 @@ internal sealed class MispricedLoans
     {
         var paying = FindPaying(isOpen, isStaged, i);
         var total = Vec.Zero;
+        var bonus = Vec.Zero;
         var largest = default(CreditOffer);
         for (var best = FindBestGain(paying); (best > 0).Any; best = FindBestGain(paying))
         {
@@ -151,7 +152,9 @@ internal sealed class MispricedLoans
                 var isNext = Vec.Equal(_gains[index], best) & (best > 0);
                 if (isNext.Any)
                 {
-                    var gain = best * Take(_offers[index], isNext, i);
+                    var loan = Take(_offers[index], isNext, i);
+                    var gain = best * loan;
+                    bonus += loan * GetBonus(_offers[index], i);
                     _gains[index] = Vec.Where(!isNext, _gains[index]);
                     total += gain;
                     largest = KeepLarger(largest, _offers[index], gain);
@@ -159,7 +162,7 @@ internal sealed class MispricedLoans
             }
         }
 
-        return largest with { Loss = total };
+        return largest with { Loss = total, Bonus = bonus };
     }
 
     /// <summary>Computes the gain of each offer, and returns those that pay on any path.</summary>
@@ -233,6 +236,13 @@ internal sealed class MispricedLoans
     /// <summary>Returns the collateral that one unit of a loan requires, both at the book's prices.</summary>
     private Vec GetCover(in Offer offer, int i) => _factors.OracleRatio[_book.GetFactor(offer.Debt), i]
         / (offer.LoanToValue * _factors.OracleRatio[_book.GetFactor(offer.Collateral), i]);
+
+    /// <summary>Returns the dollars that liquidators keep of the collateral for one unit of a loan.</summary>
+    private Vec GetBonus(in Offer offer, int i)
+    {
+        var bonus = _book.Terms[offer.Collateral].LiquidationBonus;
+        return GetCover(offer, i) * _factors.MarketRatio[_book.GetFactor(offer.Collateral), i] * (bonus / (1 + bonus));
+    }
 
     /// <summary>Deducts the largest loan under an offer from the cash and the caps, and returns it.</summary>
     private Vec Take(in Offer offer, Mask where, int i)

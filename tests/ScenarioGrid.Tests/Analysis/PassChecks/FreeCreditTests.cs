@@ -81,7 +81,21 @@ public sealed class FreeCreditTests
     }
 
     [Theory]
-    [InlineData("lender.badDebt.p95 < 3.5M USD", true)]
+    [InlineData("thin", Third)]
+    [InlineData("both", 0)]
+    public void An_attack_covers_the_credit_only_if_it_has_the_lenders_venues(string venue, double takes)
+    {
+        var campaign = Load(
+            $"{Error}, {{attack: stale-price-borrow, lending: lender, venue: {venue}, at: 1h, {Ample}}}",
+            "scenario.instances.thin={kind: constant-product-venue, market: tok, liquidity: 20k USD}",
+            "scenario.instances.both={kind: optimal-router, venues: [thin, pool]}");
+
+        Assert.Equal(takes, Measure(campaign), tolerance: 0.05 * takes);
+    }
+
+    [Theory]
+    [InlineData("lender.badDebt.p95 < 3.7M USD", true)]
+    [InlineData("lender.badDebt.p95 < 3.6M USD", false)] // The collateral of 6.67M repays only 6.35M after the bonus.
     [InlineData("lender.badDebt.p95 < 500k USD, lender.failureLoss.TOK < 20M USD", true)]
     [InlineData("lender.peakBadDebt.p95 < 500k USD", false)]
     [InlineData("lender.shortfallShare.p95 < 10 %", false)]

@@ -164,6 +164,7 @@ public sealed class CsvRowsTests : IDisposable
     [InlineData("01.03.2024 09:12", "25.03.2024 18:45")]
     [InlineData("2024/03/01 09:12", "2024/03/25 18:45")]
     [InlineData("1 Mar 2024 9:12 AM", "25 Mar 2024 6:45 PM")]
+    [InlineData("01-Mar-24 9:12", "25-Mar-24 18:45")]
     [InlineData("2024-03-01T09:12Z", "3/25/24 18:45")]
     [InlineData("1709284320", "2024-03-25T19:45+01:00")]
     public void A_column_of_times_has_any_format_of_price_files(string first, string second)
