@@ -72,6 +72,10 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// <summary>True if the peaks of this case will probably be requested next. It changes no result.</summary>
     public bool PrecedesPeaks { get; init; }
 
+    /// <summary>True if the same request without the continuation follows. It changes no result.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool PrecedesShorterCase { get; init; }
+
     /// <summary>True to leave free credit out of those peaks.</summary>
     public bool OmitsFreeCredit { get; init; }
 
@@ -118,6 +122,14 @@ public sealed record CaseRequest(double[] Settings, int Paths)
         var isUsed = MeasuresOnlyCriteria ? ScenarioPlan.FindMeasuresOfCriteria(campaign) : null;
         return [.. all.Where(measure => isUsed?[measure] ?? true)];
     }
+
+    /// <summary>Returns the request that this one continues, or null if one simulation cannot serve both.</summary>
+    /// <remarks>A control has no stress from the first tick on.</remarks>
+    internal CaseRequest? FindShorterCase() =>
+        this is { Continuation: { IsControl: false, Moves: null }, Block: null, ValuesFrom: null, PrecedesPeaks: false }
+        && Paths <= ScenarioPlan.DefaultBlockPaths
+            ? this with { Continuation = null, PrecedesShorterCase = false }
+            : null;
 
     /// <summary>Returns the request for the values of some paths of this case, without any statistics.</summary>
     /// <param name="first">The number of the first path.</param>

@@ -35,6 +35,8 @@ public static class CaseSimulator
         }
 
         var measured = request.OmitsEstimates ? CampaignMeasures.SelectLimited(single) : single;
+        var shorter = request.PrecedesShorterCase && request.Paths <= blockPaths ? request.FindShorterCase() : null;
+        int CountTicksToHorizon() => single.Grid.IndexAt(campaign.Grid.Horizon);
         return new(measured, ChooseBlockPaths(request, Math.Min(blockPaths, ScenarioPlan.DefaultBlockPaths)))
         {
             Retest = request.Retest,
@@ -47,8 +49,11 @@ public static class CaseSimulator
             CheckedCell = request.PrecedesPeaks ? 0 : null,
             LaterMoves = request.Continuation is { IsControl: false } later ? later.Moves : null,
             LossHorizon = request is { MeasuresPeaks: true, Continuation: not null }
-                ? new WorstHorizon(single.Grid.IndexAt(campaign.Grid.Horizon) - 1, High: 0)
+                ? new WorstHorizon(CountTicksToHorizon() - 1, High: 0)
                 : null,
+            ShorterCase = shorter is null
+                ? null
+                : new ShorterCase(CountTicksToHorizon(), () => CreatePlan(campaign, shorter, blockPaths, store)),
         };
     }
 

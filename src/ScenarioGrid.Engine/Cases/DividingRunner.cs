@@ -25,7 +25,7 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
     {
         var results = new CellResult[requests.Count];
         DividedCase[] cases = [.. requests.Select(request => new DividedCase(campaign, request))];
-        var tasks = ListTasks(cases);
+        var tasks = PutContinuationsFirst(ListTasks(cases));
         Simulate(tasks.ConvertAll(task => task.Request), (index, result) =>
         {
             var (position, range, _) = tasks[index];
@@ -55,6 +55,25 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
     /// <summary>Returns the range size to use for a case. A runner that stores tasks must repeat its first choice.
     /// </summary>
     protected virtual int KeepDivision(CaseRequest request, int rangePaths) => rangePaths;
+
+    /// <summary>Moves each case whose continuation is in the batch to the end, when a store probably has it.</summary>
+    private static List<CaseTask> PutContinuationsFirst(List<CaseTask> tasks)
+    {
+        var shorter = tasks.ConvertAll(task => task.Request.FindShorterCase()?.ToJson());
+        var continued = shorter.OfType<string>().ToHashSet();
+        if (continued.Count == 0)
+        {
+            return tasks;
+        }
+
+        var own = tasks.ConvertAll(task => task.Request.Continuation is null ? task.Request.ToJson() : null);
+        continued.IntersectWith(own.OfType<string>());
+        bool IsPaired(string? request) => request is not null && continued.Contains(request);
+        CaseTask Mark(CaseTask task, int position) => IsPaired(shorter[position])
+            ? task with { Request = task.Request with { PrecedesShorterCase = true } }
+            : task;
+        return [.. tasks.Select(Mark).Index().OrderBy(task => IsPaired(own[task.Index])).Select(task => task.Item)];
+    }
 
     private List<CaseTask> ListTasks(DividedCase[] cases)
     {

@@ -46,6 +46,11 @@ internal sealed class CaseTurns
                 _ => Wire(own, ScenarioFactory.CreateInstances(_plan)),
             };
         }
+
+        foreach (var (block, namedCase) in _blocks.Zip(values.NamedCases))
+        {
+            values.Branch?.Observe(block, namedCase);
+        }
     }
 
     /// <inheritdoc cref="ScenarioBlock.Paths"/>

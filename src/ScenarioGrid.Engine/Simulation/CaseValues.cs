@@ -41,6 +41,7 @@ internal sealed class CaseValues
         _key = store.IsEmpty || _columns.Needed.Length == 0 ? null : _stated.ComputeKey();
         _facts = new StoredFacts(plan, sequence.Settings, store, _key);
         sequence.Exposure.Facts = _facts;
+        Branch = _key is not null && plan.ShorterCase is { } shorter ? new CaseBranch(shorter, store) : null;
         Columns = [.. _columns.Needed.Select(measure => values[measure])];
         NamedCases = [.. Enumerable.Range(0, plan.Campaign.NamedCases.Count)];
         if (_key is { } key && _firstLacking < sequence.Paths)
@@ -60,6 +61,9 @@ internal sealed class CaseValues
 
     /// <summary>The simulation of the other paths.</summary>
     public SimulatedCase Simulated => _withCredit ?? _stated;
+
+    /// <summary>The shorter case that this simulation also serves, or null.</summary>
+    public CaseBranch? Branch { get; }
 
     /// <summary>True while the case is simulated with free credit that its plan does not count.</summary>
     public bool TriesCredit => _withCredit is not null;

@@ -163,7 +163,8 @@ public sealed class CellRunner
         }
     }
 
-    private static bool IsFault(Exception exception) =>
+    /// <summary>Returns true for an exception that would recur, and so is the result of a case.</summary>
+    internal static bool IsFault(Exception exception) =>
         exception is not (OutOfMemoryException or WorkCancelledException);
 
     private long AdvanceRequest(BlockRequest request, long pathTicks)
@@ -238,6 +239,7 @@ public sealed class CellRunner
         {
             if (_case!.TryComplete())
             {
+                PathTicks += _case.Branch?.Finish(_stressCases.Paths) ?? 0;
                 _case = null;
                 EndCase(_stressCases.Advance());
             }

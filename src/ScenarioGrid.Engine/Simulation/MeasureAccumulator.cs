@@ -83,6 +83,18 @@ internal sealed class MeasureAccumulator
         });
     }
 
+    /// <summary>Returns a copy of what has been accumulated, apart from the worst horizon.</summary>
+    public Totals Save() => new([.. _values], [.. _counts], _duration, _ticks);
+
+    /// <summary>Goes on from the totals of the same port and aggregation.</summary>
+    public void Restore(Totals totals)
+    {
+        totals.Values.CopyTo(_values, 0);
+        totals.Counts.CopyTo(_counts, 0);
+        _duration = totals.Duration;
+        _ticks = totals.Ticks;
+    }
+
     /// <summary>Accumulates the tick that has just completed.</summary>
     /// <param name="duration">The length of the tick in any fixed unit, which is its weight in a time average.</param>
     public void Add(double duration)
@@ -245,4 +257,7 @@ internal sealed class MeasureAccumulator
             RowSums.Add(lane.Row(row), _counts);
         }
     }
+
+    /// <summary>The state of an accumulator between two ticks.</summary>
+    public sealed record Totals(double[] Values, double[] Counts, double Duration, int Ticks);
 }

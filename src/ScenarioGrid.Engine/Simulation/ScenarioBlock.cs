@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
@@ -26,8 +27,8 @@ public sealed class ScenarioBlock
 
     private MeasureAccumulator[] _accumulators;
 
-    /// <summary>The accumulators that need every tick of the current paths.</summary>
-    private MeasureAccumulator[] _accumulating = [];
+    /// <summary>The accumulators that need every tick.</summary>
+    private MeasureAccumulator[] _accumulating;
 
     private TickTime _time;
 
@@ -65,7 +66,7 @@ public sealed class ScenarioBlock
     /// </summary>
     public int FiniteCheckInterval { get; set; } = 16;
 
-    /// <summary>Callback that receives the tick index after each tick. Only traces and time series use it.</summary>
+    /// <summary>Callback that receives the tick index after each tick, or null.</summary>
     public Action<int>? AfterTick { get; set; }
 
     /// <summary>The number of each path including the padding, or null if they are consecutive.</summary>
@@ -73,6 +74,9 @@ public sealed class ScenarioBlock
 
     /// <summary>The stepping of the markets on a finer grid, or null if they use the campaign's grid.</summary>
     internal MarketSubsteps? Substeps { get; init; }
+
+    /// <inheritdoc cref="Tick.EndWasRead"/>
+    internal StrongBox<bool>? EndWasRead { get; set; }
 
     internal IReadOnlyList<Instance> Instances => _instances;
 
@@ -88,7 +92,7 @@ public sealed class ScenarioBlock
         return block;
     }
 
-    [MemberNotNull(nameof(_plan), nameof(_shocks), nameof(_measured), nameof(_accumulators))]
+    [MemberNotNull(nameof(_plan), nameof(_shocks), nameof(_measured), nameof(_accumulators), nameof(_accumulating))]
     private void SelectCase(ScenarioPlan plan)
     {
         _plan = plan;
@@ -96,6 +100,7 @@ public sealed class ScenarioBlock
             _wiring.Inboxes.Select(box => LaneAt(box.To)).Where(lane => lane.Kind == LaneKind.StressInput));
         _measured = [.. plan.PortMeasures];
         _accumulators = Array.ConvertAll(_measured, index => CreateAccumulator(plan.Campaign.Measures[index]));
+        _accumulating = Array.FindAll(_accumulators, own => own.NeedsEveryTick);
     }
 
     /// <summary>Resets all lanes to their initial state for the block that starts at the given path.</summary>
@@ -135,6 +140,37 @@ public sealed class ScenarioBlock
         {
             measure.Clear();
         }
+    }
+
+    /// <summary>Returns the state at the end of a tick.</summary>
+    internal BlockCheckpoint Save(int ticksDone)
+    {
+        var totals = _measured.Zip(_accumulators, (measure, own) => (_plan.Campaign.Measures[measure], own.Save()));
+        return new BlockCheckpoint(ticksDone, Array.ConvertAll(_instances, instance => instance.Save()), [.. totals]);
+    }
+
+    /// <summary>Gives a started block the state of one with the same instances and paths.</summary>
+    /// <returns>False if that block did not observe all measures of this one.</returns>
+    internal bool TryRestore(BlockCheckpoint checkpoint)
+    {
+        foreach (var (measure, accumulator) in _measured.Zip(_accumulators))
+        {
+            if (checkpoint.Find(_plan.Campaign.Measures[measure]) is not { } totals)
+            {
+                return false;
+            }
+
+            accumulator.Restore(totals);
+        }
+
+        foreach (var (instance, lanes) in _instances.Zip(checkpoint.Lanes))
+        {
+            instance.Restore(lanes);
+        }
+
+        _program.Conservation.RecordOpeningBalances();
+        TicksDone = checkpoint.TicksDone;
+        return true;
     }
 
     /// <summary>Starts some instances again on other paths. They must read no other instance.</summary>
@@ -226,11 +262,6 @@ public sealed class ScenarioBlock
         if (_plan is { NamedCase: null, Campaign.NamedCases.Count: > 1 })
         {
             throw new InvalidOperationException("A block simulates one named case. Select it with InCase.");
-        }
-
-        if (TicksDone == 0)
-        {
-            _accumulating = Array.FindAll(_accumulators, own => own.NeedsEveryTick);
         }
 
         for (var last = TicksDone + ticks; TicksDone < last; TicksDone++)
@@ -403,5 +434,5 @@ public sealed class ScenarioBlock
     }
 
     private Tick CreateTick(PhiloxKey key) =>
-        new(_time, FirstPath, Paths, key, _plan.SharedKey) { PathNumbers = PathNumbers };
+        new(_time, FirstPath, Paths, key, _plan.SharedKey) { PathNumbers = PathNumbers, EndWasRead = EndWasRead };
 }

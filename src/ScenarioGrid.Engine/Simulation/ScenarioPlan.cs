@@ -153,6 +153,9 @@ public sealed class ScenarioPlan
     /// <summary>The markets that keep moving after <see cref="Campaign.CalmFrom"/>, or null.</summary>
     internal LaterMoves? LaterMoves { get; init; }
 
+    /// <summary>The case that the only block of a continuation also finishes and stores, or null.</summary>
+    internal ShorterCase? ShorterCase { get; init; }
+
     /// <summary>How a continued case would read a loss with an upper limit, or null in any other case.</summary>
     internal WorstHorizon? LossHorizon { get; init; }
 

@@ -54,7 +54,8 @@ public readonly struct Tick
     /// <summary>
     /// Returns a copy of this tick that draws all random numbers, including shared ones, from the given key.
     /// </summary>
-    public Tick WithKey(PhiloxKey key) => new(_time, FirstPath, Paths, key, key) { PathNumbers = PathNumbers };
+    public Tick WithKey(PhiloxKey key) =>
+        new(_time, FirstPath, Paths, key, key) { PathNumbers = PathNumbers, EndWasRead = EndWasRead };
 
     /// <summary>
     /// Zero-based ordinal of this tick. Ticks differ in length, so use <see cref="Start"/> to measure time.
@@ -62,13 +63,13 @@ public readonly struct Tick
     public int Index => _time.Index;
 
     /// <summary>Total number of ticks in a path.</summary>
-    public int Count => _time.Count;
+    public int Count => ReadEnd(_time.Count);
 
     /// <summary>True in the first tick.</summary>
     public bool IsFirst => Index == 0;
 
     /// <summary>True in the last tick, in which open positions are marked to market.</summary>
-    public bool IsLast => Index == Count - 1;
+    public bool IsLast => Index == _time.Count - 1;
 
     /// <summary>Length of the tick in seconds. It can change by any factor from one tick to the next.</summary>
     public double Seconds => _time.Seconds;
@@ -80,7 +81,7 @@ public readonly struct Tick
     public double NextSeconds => _time.NextSeconds;
 
     /// <summary>Length of the scenario in seconds.</summary>
-    public double Horizon => _time.Horizon;
+    public double Horizon => ReadEnd(_time.Horizon);
 
     /// <summary>Length of the tick in years of 365 days.</summary>
     public double Years { get; }
@@ -116,6 +117,10 @@ public readonly struct Tick
     /// The number of each path of the block, which selects its random numbers, or null if the paths are consecutive.
     /// </summary>
     public ulong[]? PathNumbers { private get; init; }
+
+    /// <summary>A flag that is set whenever <see cref="Count"/> or <see cref="Horizon"/> is read, or null.</summary>
+    /// <remarks>Until then, a longer scenario would have had the same ticks.</remarks>
+    public StrongBox<bool>? EndWasRead { private get; init; }
 
     /// <summary>Number of paths in the block. It is a multiple of <see cref="Vec.Width"/>.</summary>
     public int Paths { get; }
@@ -162,6 +167,12 @@ public readonly struct Tick
     {
         // The last counter word is 1 here and even in a tick's draws.
         return Philox.Generate(Counters(i), uint.MaxValue, (uint)draw, 1, _key).Uniform0;
+    }
+
+    private T ReadEnd<T>(T value)
+    {
+        EndWasRead?.Value = true;
+        return value;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
