@@ -3,7 +3,7 @@ using ScenarioGrid.Engine.Reuse;
 
 namespace ScenarioGrid.Engine.Simulation;
 
-/// <summary>The last two ticks of a case, which branch off from the simulation of its continuation.</summary>
+/// <summary>The last ticks of a case, which branch off from the simulation of its continuation.</summary>
 /// <remarks>
 /// <para>
 /// The continuation is only observed. The case is restored from its checkpoint into new instances, finished and stored.
@@ -11,14 +11,16 @@ namespace ScenarioGrid.Engine.Simulation;
 /// </para>
 /// <para>
 /// A branch needs built-in kinds, which are tested to keep their state in lanes. No component may have asked when the
-/// scenario ends. The first of the two ticks is simulated on both sides, and must give the same bits in every lane.
+/// scenario ends. The first tick is simulated on both sides, and must give the same bits in every lane.
 /// </para>
 /// </remarks>
 /// <param name="origin">The case.</param>
 /// <param name="store">The store that receives its values.</param>
 internal sealed class CaseBranch(ShorterCase origin, SimulationStore store)
 {
-    private const int OwnTicks = 2;
+    /// <summary>The common tick, and the two closing ticks.</summary>
+    private const int OwnTicks = 3;
+
     private const string BuiltInAssembly = "ScenarioGrid.Models";
 
     /// <summary>The size of the lanes of all named cases above which they are not copied.</summary>

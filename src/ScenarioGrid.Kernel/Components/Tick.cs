@@ -71,6 +71,9 @@ public readonly struct Tick
     /// <summary>True in the last tick, in which open positions are marked to market.</summary>
     public bool IsLast => Index == _time.Count - 1;
 
+    /// <summary>True in the last two ticks. What is settled in the first still reaches a delayed reader.</summary>
+    public bool IsClosing => Index >= _time.Count - 2;
+
     /// <summary>Length of the tick in seconds. It can change by any factor from one tick to the next.</summary>
     public double Seconds => _time.Seconds;
 
@@ -119,7 +122,7 @@ public readonly struct Tick
     public ulong[]? PathNumbers { private get; init; }
 
     /// <summary>A flag that is set whenever <see cref="Count"/> or <see cref="Horizon"/> is read, or null.</summary>
-    /// <remarks>Until then, a longer scenario would have had the same ticks.</remarks>
+    /// <remarks>Until then, only <see cref="IsClosing"/> ticks can differ from those of a longer scenario.</remarks>
     public StrongBox<bool>? EndWasRead { private get; init; }
 
     /// <summary>Number of paths in the block. It is a multiple of <see cref="Vec.Width"/>.</summary>

@@ -228,16 +228,12 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     /// <summary>Longest half-life with which the price falls to a bridge's known backing (assumed).</summary>
     private const double RepricingHalfLife = 3600;
 
-    /// <summary>Final ticks in which thefts are priced. A token that is pegged to this one needs the second.</summary>
-    private const int ClosingTicks = 2;
-
     private readonly NormalJumps _jumps = new(p.JumpMean, p.JumpVolatility);
     private readonly double _logStart = LaneMath.Log(p.Market.Spot / p.Par);
 
     private double _years;
     private double _sqrtYears;
     private double _repricedShare;
-    private bool _isClosing;
 
     /// <summary>Price of the asset to which the token is pegged, or one dollar without an underlying market.</summary>
     public Lane<UsdPerToken> UnderlyingPrice { get; } = Lane.Input<UsdPerToken>("underlying.price", fallback: 1);
@@ -372,8 +368,9 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
     {
         MarketPrice.Begin(tick, Risk);
         _years = tick.Years;
-        _isClosing = tick.Index >= tick.Count - ClosingTicks;
-        _repricedShare = _isClosing ? 1 : 1 - Decay.Remaining(tick.Seconds, RepricingHalfLife);
+
+        // Thefts are priced in the closing ticks. A token that is pegged to this one needs the second.
+        _repricedShare = tick.IsClosing ? 1 : 1 - Decay.Remaining(tick.Seconds, RepricingHalfLife);
         _sqrtYears = Math.Sqrt(tick.Years);
     }
 
@@ -382,7 +379,7 @@ public sealed class PegMarket(PegMarket.Parameters p) : Market(new(p.Market))
         var par = p.Par * UnderlyingPrice[i] / InitialUnderlyingPrice[i];
         var pressure = ProcessExits(tick, i, par);
         var trueBacking = Vec.Min(BridgeBacking[i], TrueBridgeBacking[i]);
-        var knownBacking = _isClosing ? trueBacking : BridgeBacking[i];
+        var knownBacking = tick.IsClosing ? trueBacking : BridgeBacking[i];
         UpdateSupportRatio(i, par);
         Backing[i] = SupportRatio[i] * ComputeDilutedBacking(i, knownBacking);
 
