@@ -272,6 +272,7 @@ public sealed class CdpLending : Component, IPositionHolder, IDepthClaimant, ICo
             new RateCurve(RateBase, RateKink, RateSlope, RateSlopeHigh))
         {
             BookThreshold = BookThreshold.IsNone ? LiquidationThreshold : BookThreshold,
+            MaxBonus = LiquidationBonus,
             KeeperPriority = KeeperPriority,
             StartsAtKink = Depositors.FillToKink,
             ReserveFactor = ReserveFactor,

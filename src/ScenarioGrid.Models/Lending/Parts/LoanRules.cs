@@ -29,6 +29,9 @@ public sealed record LoanRules(double Threshold, double LoanToValue, double Pena
     /// <summary>The threshold for which a synthetic book was built.</summary>
     public double BookThreshold { get; init; } = Threshold;
 
+    /// <summary>The most collateral that a liquidator gains, per dollar of the debt that it repays.</summary>
+    public double MaxBonus { get; init; } = PenaltyPerDebt;
+
     /// <summary>
     /// Share of interest that the protocol keeps. It applies only if there is no separate supply rate curve.
     /// </summary>

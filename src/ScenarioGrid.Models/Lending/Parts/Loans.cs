@@ -657,10 +657,10 @@ public sealed class Loans(Loans.Parameters p, LoanRules rules) : LoanMarket(p, r
         var price = (Oracle: OraclePrice[i], Market: MarketPrice(i));
         var lendable = Vec.Min(Caps.Lendable[i], Caps.SupplyRoom[i] * price.Oracle * BorrowLimit[i]);
         var loss = FreeCredit.CountLoans(
-            tick, price, (BorrowLimit[i], lendable), _rules.PenaltyPerDebt, waterfall.BadDebt[i] + openLoss, i);
+            tick, price, (BorrowLimit[i], lendable), _rules.MaxBonus, waterfall.BadDebt[i] + openLoss, i);
         FreeCredit.Raise(waterfall.PeakBadDebt, loss, i);
 
-        var isUnprofitable = MispricedLoans.IsUnprofitable(price.Oracle / price.Market, _rules.PenaltyPerDebt);
+        var isUnprofitable = MispricedLoans.IsUnprofitable(price.Oracle / price.Market, _rules.MaxBonus);
         FreeCredit.RecordStuck(tick, isUnprofitable | !(IsOpen(i) & Liquidators.Sales.IsUp[i]), i);
     }
 
