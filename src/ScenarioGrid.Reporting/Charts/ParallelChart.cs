@@ -21,6 +21,7 @@ internal static class ParallelChart
         var legend = sweep.Limits.Count > 0 ? "Red lines fail, and the thick one" : "The thick line";
         var caption = $"{sweep.DescribeSample(sample.Count)}. {legend} is reported. "
             + "With a mouse, drag along an axis to filter.";
+        caption += PlottedSweep.ExplainChecks(sample, sweep.Metrics.Take(MaxMetrics));
         var plot = new ParallelPlot([.. columns.Select(column => column.Axis)], [.. lines]);
         return new Chart("parallel", "Parameters and results together", caption, [plot]);
     }

@@ -71,6 +71,7 @@ internal sealed class ParameterChart
         var plot = CreatePlot(isClipped ? y with { Max = MaxShare } : y, series);
         var legend = isClipped ? $"{Legend} ▲: off the scale." : Legend;
         var scope = DescribeShown(limits.Count, _sweep.Limits.Count, "limits") + ValuesShown;
+        scope += PlottedSweep.ExplainChecks(_line, limits);
         return new Chart("limits", "Which limit binds first?", $"Green: within limits.{scope}{legend}", [plot]);
     }
 
@@ -80,7 +81,7 @@ internal sealed class ParameterChart
         var points = _line.Select((c, i) => CreatePoint(plotted, i, 1) with { Colour = PlottedSweep.GetColour(c) });
         var series = new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
         var caption = plotted.Metric.Limit is null ? "In the scenario." : $"Green: within the limit.{Legend}";
-        caption += ValuesShown + PlottedSweep.ExplainColours(_line);
+        caption += ValuesShown + PlottedSweep.ExplainColours(_line) + PlottedSweep.ExplainChecks(_line, [plotted]);
         var plot = CreatePlot(plotted.CreateAxis(_line), [series]);
         return new Chart("response", Prose.Capitalise(plotted.Metric.ShortLabel), caption, [plot]);
     }

@@ -13,6 +13,9 @@ internal sealed record PlottedMetric(Metric Metric, Func<ConfigurationSummary, R
     /// </summary>
     public string Title { get; init; } = Metric.Label;
 
+    /// <summary>Reads the figure under conditions that all configurations faced. Only these show a trend.</summary>
+    public Func<ConfigurationSummary, Reading> ReadSwept { get; init; } = Read;
+
     public ChartAxis CreateAxis(IEnumerable<ConfigurationSummary> configurations)
     {
         var values = configurations.Select(configuration => Read(configuration).Value).Append(Metric.Limit ?? 0);
@@ -37,7 +40,9 @@ internal sealed class PlottedSweep
         Summary = summary;
         Reported = reported;
         All = [.. summary.Configurations.Where(configuration => configuration.Error is null)];
-        Limits = [.. summary.TightestFirst.Select(i => new PlottedMetric(summary.Limits[i], c => c.SweptLimits[i]))];
+        PlottedMetric PlotLimit(int limit) =>
+            new(summary.Limits[limit], c => c.GetPlotted(limit)) { ReadSwept = c => c.SweptLimits[limit] };
+        Limits = [.. summary.TightestFirst.Select(PlotLimit)];
         var isStressed = Compared.Any(c => c.Limits.Any(reading => reading.StressCase is not null));
         var objectives = summary.Objectives.Select((metric, i) => new PlottedMetric(metric, c => c.Objectives[i])
         {
@@ -92,6 +97,16 @@ internal sealed class PlottedSweep
         var open = shown.Where(c => GetVerdict(c) == Verdict.Undecided).Select(c => ReadingText.Describe(c.Reason));
         var amber = open.Any() ? $" Amber: {string.Join(" or ", open.Distinct())}." : "";
         return shown.Any(c => c.Reason == StatusReason.NotChecked) ? $"{amber} Blue: not fully checked." : amber;
+    }
+
+    /// <summary>Names the checks from which shown figures come, so that nobody takes them for a trend.</summary>
+    public static string ExplainChecks(IReadOnlyList<ConfigurationSummary> shown, IEnumerable<PlottedMetric> metrics)
+    {
+        var readings = metrics.SelectMany(plotted => shown.Select(plotted.Read));
+        var sources = readings.Where(reading => !reading.IsFromSweep).Select(reading => reading.Source).ToHashSet();
+        var names = sources.Order().Select(ReadingText.NameCondition);
+        var scope = shown.All(c => c.Conditions.IsSupersetOf(sources)) ? "" : " that not all faced";
+        return sources.Count == 0 ? "" : $" Includes breaches in a check{scope} ({string.Join("; ", names)}).";
     }
 
     /// <summary>Returns the parameters in which two configurations differ.</summary>

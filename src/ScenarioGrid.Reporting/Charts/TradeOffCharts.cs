@@ -30,8 +30,8 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     /// <summary>Returns the change from the first to the last point, from -1 to 1. It is positive if worse.</summary>
     private static double GetChange(PlottedMetric plotted, List<ConfigurationSummary> points)
     {
-        var first = Math.Min(plotted.Read(points[0]).Value, double.MaxValue);
-        var last = Math.Min(plotted.Read(points[^1]).Value, double.MaxValue);
+        var first = Math.Min(plotted.ReadSwept(points[0]).Value, double.MaxValue);
+        var last = Math.Min(plotted.ReadSwept(points[^1]).Value, double.MaxValue);
         var change = (last - first) / Math.Max(Math.Abs(first), Math.Abs(last));
         return plotted.Metric.IsHigherBetter == true ? -change : change;
     }
@@ -79,7 +79,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         ChartSeries[] series = [.. lines.Select(line => CreateSeries(pair, line))];
         var plot = new CartesianPlot(pair.X.CreateAxis(shown), pair.Y.CreateAxis(shown), series);
         caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " The green area meets your limits.";
-        caption += PlottedSweep.ExplainColours(shown);
+        caption += PlottedSweep.ExplainColours(shown) + PlottedSweep.ExplainChecks(shown, [pair.X, pair.Y]);
         var hasHollow = series.Any(line => line.Points.Any(point => point.IsHollow == true));
         caption += hasHollow ? PlottedSweep.HollowLegend : "";
         var second = ReadingText.GetLabel(pair.X.Metric.Goal).ToLowerInvariant();

@@ -151,10 +151,14 @@ public static partial class Figures
     }
 
     /// <summary>Formats a confidence interval, which may be open on one or both sides.</summary>
+    /// <remarks>Its ends are rounded outwards, so it contains the estimate even if that has more digits.</remarks>
     public static string FormatInterval(Estimate estimate, UnitInfo unit, double[] limits)
     {
-        var low = Format(estimate.Low, unit, limits);
-        var high = Format(estimate.High, unit, limits);
+        string FormatEnd(double end, Rounding rounding) =>
+            FormatBesideLimits(end, unit, IsNearPar(end, unit) ? PreciseDigits : Digits, limits, rounding);
+
+        var low = FormatEnd(estimate.Low, Rounding.Down);
+        var high = FormatEnd(estimate.High, Rounding.Up);
         return (estimate.Low, estimate.High) switch
         {
             _ when !estimate.HasData => "not observed",

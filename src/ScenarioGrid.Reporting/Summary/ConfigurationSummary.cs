@@ -24,7 +24,7 @@ public sealed record ConfigurationSummary(
     /// <summary>The figure of each limit in its worst case.</summary>
     public IReadOnlyList<Reading> Limits { get; init; } = [];
 
-    /// <summary>The same without the checks, which only some configurations face. Charts compare these.</summary>
+    /// <summary>The same without the checks, which only some configurations face.</summary>
     internal IReadOnlyList<Reading> SweptLimits
     {
         get => field ?? Limits;
@@ -52,4 +52,12 @@ public sealed record ConfigurationSummary(
     public double? FrontierProbability { get; init; }
 
     public bool IsRecommended { get; init; }
+
+    /// <summary>Returns the figure for a chart: that of the sweep, unless it hides a breach in a check.</summary>
+    internal Reading GetPlotted(int limit)
+    {
+        var isHidden = Limits[limit] is { IsFromSweep: false } and ({ Headroom: < 0 } or { Mark: Verdict.Fail })
+            && SweptLimits[limit].Mark != Verdict.Fail;
+        return isHidden ? Limits[limit] : SweptLimits[limit];
+    }
 }

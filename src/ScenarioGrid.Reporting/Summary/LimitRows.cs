@@ -1,4 +1,3 @@
-using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Reporting.Summary;
@@ -78,8 +77,7 @@ internal sealed class LimitRows(RunSummary summary, int limit)
     {
         Reading Read(ConfigurationSummary configuration) =>
             ListCases(configuration).Where(r => r.Source == source).MinBy(r => r.Slack) ?? Reading.Missing;
-        var condition = SettingLabels.ToLowerCase(ReadingText.NameCase(Reading.Missing with { Source = source }));
-        var metric = _metric with { Label = $"{_metric.Label} ({condition})" };
+        var metric = _metric with { Label = $"{_metric.Label} ({ReadingText.NameCondition(source)})" };
         return new LimitRow(metric, Read, []);
     }
 }

@@ -97,6 +97,10 @@ public static class ReadingText
         _ => Prose.Capitalise(JsonValues.ToCode(code).Replace('-', ' ')),
     };
 
+    /// <summary>Names the conditions of a check within a sentence.</summary>
+    internal static string NameCondition(ReadingSource source) =>
+        SettingLabels.ToLowerCase(NameCase(Reading.Missing with { Source = source }));
+
     private static string FormatBound(Metric metric, Reading reading, string value) => reading switch
     {
         _ when metric.IsHigherBetter == true => $"≤ {value}",

@@ -43,6 +43,8 @@ public sealed class PathSeries
         var bearers = InstanceLoss.FindBearers(plan, Cell).ToHashSet();
         IncurredLosses = [.. Losses.Where(l => l.Last >= InstanceLoss.MinLoss && bearers.Contains(l.Instance))];
         Assessed = [.. timeline.Assessed.Select(Sample).Where(track => track.Values.Distinct().Count() > 1)];
+        var attacks = Enumerable.Range(0, System.Count).Where(instance => System[instance].Kind.IsAttack);
+        StartedAttacks = [.. attacks.Except(timeline.IdleAttacks)];
         var spacing = Horizon / MaxSamples;
         States = [.. timeline.States
             .Select(s => new SampledState(s.Instance, s.Label, s.IsOutage, MergeIntervals(s.Spans, spacing)))];
@@ -84,6 +86,9 @@ public sealed class PathSeries
     public IReadOnlyList<SampledTrack> Assessed { get; }
 
     public IReadOnlyList<SampledState> States { get; }
+
+    /// <summary>The indices of the attacks, except for those that were never attempted on this path.</summary>
+    public IReadOnlyList<int> StartedAttacks { get; }
 
     /// <summary>The mean loss of each instance over all paths of the case, or null if it is not available.</summary>
     public IReadOnlyList<InstanceLoss>? MeanLosses { get; init; }

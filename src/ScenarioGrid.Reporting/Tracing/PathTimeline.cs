@@ -78,6 +78,11 @@ public sealed class PathTimeline
     /// <summary>The peak bad debt of each lender over time.</summary>
     public IEnumerable<PortTrack> PeakBadDebts => GetTracks((_, p) => p.Name == WellKnownNames.Ports.PeakBadDebt);
 
+    /// <summary>The indices of the attacks that report no attempt on this path.</summary>
+    internal IEnumerable<int> IdleAttacks => GetTracks((_, port) => port.Name == WellKnownNames.Ports.Attempted)
+        .Where(attempted => attempted.Track.FindIntervals(v => v > 0).Count == 0)
+        .Select(attempted => attempted.Instance);
+
     /// <summary>The intervals during which an instance was down, paused or under a shock.</summary>
     public IEnumerable<StateIntervals> States =>
         from source in _recording.Ports

@@ -124,7 +124,7 @@ internal sealed class WhatIfLoader
         var reported = campaign.Current is null && report is { ChosenCell: { } cell }
             ? (await RecordedResults.OpenAsync(record)).Columns.Grid.Settings(cell)
             : null;
-        return new OpenedRun(campaign, reported, [.. report?.ListOpenFindings() ?? []]);
+        return new OpenedRun(campaign, reported, report is null ? [] : [.. Remedy.ListFindings(report)]);
     }
 
     private async Task<WhatIfText> OpenAsync(BookFiles? files)

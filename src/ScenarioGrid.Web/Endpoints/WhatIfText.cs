@@ -83,6 +83,12 @@ internal sealed record WhatIfText(string Text, Campaign Campaign, Func<string, T
     private async Task<(WhatIfText? Edited, string Error)> TryEditAsync(
         WhatIfInputs inputs, IReadOnlyList<WhatIfEdit> edits)
     {
+        var blanks = edits.Where(edit => edit is { Kind: EditKind.Today, Value: "" });
+        if (blanks.Select(edit => inputs.Find(edit.Name)).FirstOrDefault(i => i?.Value.Length > 0) is { } emptied)
+        {
+            return (null, $"{emptied.Label}: the field is empty. Enter a value. The last one was {emptied.Value}.");
+        }
+
         var last = edits[^1];
         var label = inputs.Find(last.Name) is { } input ? InputRow.GetLabel(input, last.Kind) : last.Name;
         var subject = label.Length > 0 ? label : last.Value;

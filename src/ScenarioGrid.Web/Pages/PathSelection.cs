@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Html.Components;
 using ScenarioGrid.Reporting.Tracing;
@@ -103,10 +104,13 @@ public sealed class PathSelection(string run, TraceableCells configurations, lon
                 yield return DescribeCell(cell);
             }
 
-            if (configurations.Tightest?.Attack is { } attack && cell == configurations.DefaultCell
-                && configurations.Campaign.NamedCases[NamedCase].Includes(attack))
+            // A tactic within the limits can have the tightest figure by chance, because it has other paths.
+            if (configurations.Tightest is { Attack: { } attack, Verdict: not Verdict.Pass } tightest
+                && cell == configurations.DefaultCell && configurations.Campaign.NamedCases[NamedCase].Includes(attack))
             {
-                yield return $"The run found a more harmful tactic for {attack}. This path has the one in the file.";
+                var verb = tightest.Verdict == Verdict.Fail ? "breaches" : "may breach";
+                yield return $"The run found a tactic for {attack} that {verb} a limit. "
+                    + "This path has the one in the file.";
             }
         }
     }

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.WhatIfs;
@@ -29,6 +30,25 @@ public sealed record Remedy(string Text, string Action, WhatIfEdit? Edit = null)
             : finding.Code == FindingCode.Draft && !campaign.HasMaterialAdjustment;
         var open = findings.Where(finding => !IsSettled(finding)).DistinctBy(f => f.MissingLimit ?? f.Text);
         return [.. remedies, .. open.Select(FromFinding)];
+    }
+
+    /// <summary>Returns the findings of a run that prevent a pass. A breach has its figure and its case.</summary>
+    /// <remarks>Without them, it would seem to contradict estimates that meet the limit in the scenario.</remarks>
+    internal static IEnumerable<OpenFinding> ListFindings(StoredReport report)
+    {
+        static string Read(JsonElement json, string name) =>
+            json.ValueKind == JsonValueKind.Object && json.TryGetProperty(name, out var text) ? text.ToString() : "";
+
+        OpenFinding AddCase(OpenFinding breach)
+        {
+            var all = report.Json.GetProperty("findings").EnumerateArray();
+            var detail = Read(all.FirstOrDefault(json => Read(json, "text") == breach.Text), "detail");
+            var scope = "The estimates above leave out stress cases and checks.";
+            return breach with { Advice = $"{detail} {scope} {breach.Advice}".Trim() };
+        }
+
+        var findings = report.ListOpenFindings();
+        return findings.Select(finding => finding.Code == FindingCode.LimitBlocks ? AddCase(finding) : finding);
     }
 
     private static string GetFigure(string limit) => limit.Split('<')[0].Trim();

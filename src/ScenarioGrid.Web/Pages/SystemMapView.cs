@@ -86,7 +86,7 @@ public sealed class SystemMapView
         edges = _edges,
         types = _types,
         spread = Spread,
-        instances = _series.System.Select(CreateScriptData),
+        instances = Instances.Select(instance => CreateScriptData(instance.Index)),
     };
 
     private (Instance? Chain, ILookup<string, Instance> Layers) Arrange(IGrouping<string?, int> members)
@@ -106,7 +106,7 @@ public sealed class SystemMapView
         return new ChainLoss(chain, losses[0].Port.DisplayName, onset, _series.Clocks[onset], totals);
     }
 
-    private object CreateScriptData(InstanceSpec spec, int index)
+    private object CreateScriptData(int index)
     {
         var states = _series.States.Where(state => state.Instance == index).Select(state => new
         {
@@ -118,7 +118,7 @@ public sealed class SystemMapView
             .Select(loss => new { type = loss.Port.DisplayName, values = loss.Values.Select(v => Math.Round(v)) });
         var prices = _series.Prices.FirstOrDefault(price => price.Instance == index)?.Values
             .Select(price => QuantityFormat.Rounded(price, 4));
-        return new { isAttack = spec.Kind.IsAttack, losses, prices, states };
+        return new { hasAttacked = _series.StartedAttacks.Contains(index), losses, prices, states };
     }
 
     private Instance CreateInstance(InstanceSpec spec, int index) => new(index, spec.Name)

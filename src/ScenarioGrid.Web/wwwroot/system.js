@@ -95,7 +95,7 @@
 
   // A dense map has only the lines of the chosen instance, and those from attacks to targets that have lost.
   const drawLines = () => {
-    const findHarm = edge => (data.instances[edge.to].isAttack ? findLosses(edge.from)[0] : undefined);
+    const findHarm = edge => (data.instances[edge.to].hasAttacked ? findLosses(edge.from)[0] : undefined);
     // All lines are measured before any is added, so that the browser lays the page out once.
     const lines = [...data.edges.entries()].filter(([, edge]) => !isDense || isNear(edge) || findHarm(edge))
       .map(([number, edge]) => [edge, routeEdge(instances[edge.from], instances[edge.to], number)]);

@@ -45,6 +45,7 @@ public sealed partial class MonitorPagesTests : IAsyncLifetime
         var page = await _site.Client.GetStringAsync($"/instances/local:router?sale={Uri.EscapeDataString(sale)}");
 
         Assert.Matches($"(?s)Sellers receive.*instances/local%3Aweth-usdc.*Slippage limit.*5 %.*{expected}", page);
+        Assert.Matches("(?s)marginal price.*>average slippage<", page);
     }
 
     [Theory]

@@ -40,7 +40,7 @@ public sealed class ReplayCaseTests
         Assert.Distinct(outcomes);
         Assert.Contains("Mean over all paths: value stolen", pages[0], StringComparison.Ordinal);
         Assert.DoesNotContain("value stolen", pages[2], StringComparison.Ordinal);
-        Assert.DoesNotContain("more harmful tactic", pages[2], StringComparison.Ordinal);
+        Assert.DoesNotContain("found a tactic", pages[2], StringComparison.Ordinal);
         Assert.Contains("data-chart=\"measure-bridge-delay", pages[2], StringComparison.Ordinal);
     }
 
@@ -62,6 +62,32 @@ public sealed class ReplayCaseTests
         {
             Assert.Contains($"path {worst.Path}: the worst of 128", text, StringComparison.Ordinal);
         }
+    }
+
+    [Theory]
+    [InlineData("1 USD", 0)]
+    [InlineData("500M USD", 1)]
+    public void The_map_blames_only_an_attack_that_was_attempted(string budget, int started)
+    {
+        var text = $$"""
+            version: 1
+            campaign: claim
+            scenario:
+              horizon: 1d
+              tick: 30m
+              instances:
+                eth: {kind: gbm-market, spot: 3000 USD}
+                ethereum: {kind: proof-of-stake-chain, market: eth}
+                rollup: {kind: optimistic-rollup, chain: ethereum, tvl: 950M USD, window: 1h}
+              stress:
+                - {name: claim, at: 1h, attack: challenge-censorship, target: rollup, claim: 950M USD,
+                   defenderBudget: 1k USD, budget: {{budget}} }
+            """;
+        var plan = new ScenarioPlan(CampaignLoader.Parse(text, BuiltInComponents.Catalog));
+
+        var series = new PathSeries(PathRecording.Record(plan, cell: 0, path: 0), new PathChoice(0));
+
+        Assert.Equal(started, series.StartedAttacks.Count);
     }
 
     [Fact]

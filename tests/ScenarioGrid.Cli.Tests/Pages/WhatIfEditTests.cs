@@ -4,6 +4,7 @@ using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Models;
+using ScenarioGrid.Runs;
 using ScenarioGrid.Web.Endpoints;
 using ScenarioGrid.Web.Pages;
 
@@ -62,6 +63,31 @@ public sealed class WhatIfEditTests
         Assert.Equal(
             ["Refill", "Annual loss\u00a0<", "Bridge detection time", "gone.size"],
             invalid.Select(edit => errors[edit].Split(':')[0]));
+    }
+
+    [Fact]
+    public async Task An_emptied_value_of_today_is_rejected_beside_a_valid_edit()
+    {
+        var emptied = Today("bridge.tvl", "");
+
+        var (edited, errors) = await TryAsync(Load(BridgeCampaign.Text), emptied, Today("bridge.detectionTime", "1h"));
+
+        Assert.Equal(emptied, Assert.Single(errors).Key);
+        Assert.Contains("60M USD", errors[emptied], StringComparison.Ordinal);
+        Assert.Equal("1h", Find(edited, "bridge.detectionTime").Value);
+    }
+
+    [Fact]
+    public void A_breach_of_an_earlier_run_names_its_case()
+    {
+        var report = StoredReport.Parse("""
+            {"status": "fail", "findings": [
+              {"topic": "open", "code": "limit-blocks", "text": "Too high", "detail": "It is 12% (best tactic)."}]}
+            """u8.ToArray());
+
+        var remedy = Assert.Single(Remedy.List(Bind(BridgeCampaign.Text), Remedy.ListFindings(report)));
+
+        Assert.StartsWith("It is 12% (best tactic).", remedy.Action, StringComparison.Ordinal);
     }
 
     [Fact]

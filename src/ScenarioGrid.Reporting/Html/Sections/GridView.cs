@@ -43,6 +43,9 @@ public sealed record GridView(
         var others = Enumerable.Range(0, summary.Parameters.Count).Except([down, across])
             .Select(axis => SettingLabels.ToLowerCase(sweep.FormatSetting(sweep.Reported, axis))).ToList();
         var caption = $"{sweep.DescribeSample(count)}." + (others.Count == 0 ? "" : $" All have {Prose.List(others)}.");
+        var lines = sweep.GetNeighbours(down, MaxRows).SelectMany(through => sweep.GetLine(through, across));
+        var tabulated = lines.Where(c => columns.Exists(column => column.Settings[across] == c.Settings[across]));
+        caption += PlottedSweep.ExplainChecks([.. tabulated], [shown]);
         return new GridView(shown.Title, caption, [.. columns.Select(c => sweep.FormatValue(c, across))], rows)
         {
             RowTitle = summary.Parameters[down].Label,

@@ -10,8 +10,8 @@ namespace ScenarioGrid.Web.Pages.Monitors;
 public static class SplitBlock
 {
     private const string Scope = "Each sale is one liquidation in a calm market, within one block and without gas. "
-        + "What is left unsold is beyond the router's slippageLimit or capacity, or the venues' depth. A random or "
-        + "rotating policy shows one of its choices.";
+        + "What is left unsold is beyond the router's capacity, the venues' depth, or the slippageLimit, which bounds "
+        + "the marginal price and not the average. A random or rotating policy shows one of its choices.";
 
     /// <summary>Asks for the split if an instance is a router, or if the user gave a size.</summary>
     /// <param name="registry">The registry.</param>
@@ -47,7 +47,8 @@ public static class SplitBlock
         [
             .. legs, CreateRow("sold at once", sale => Figures.FormatDollars(sale.Sold)),
             CreateRow("left unsold", sale => Figures.FormatDollars(Math.Max(0, Math.Round(sale.Size - sale.Sold)))),
-            CreateRow("cost, with fees", sale => Figures.FormatDollars(sale.Cost)), CreateRow("slippage", FormatShare),
+            CreateRow("cost, with fees", sale => Figures.FormatDollars(sale.Cost)),
+            CreateRow("average slippage", FormatShare),
         ];
         var table = TextTable.FromValues(["sale", .. split.Sales.Select(s => Figures.FormatDollars(s.Size))], rows);
         var problems = split.Venues.Where(venue => venue.Problem is not null).Select(venue => new TextNote(

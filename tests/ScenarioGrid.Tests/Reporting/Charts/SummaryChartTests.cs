@@ -67,6 +67,29 @@ public class SummaryChartTests
     }
 
     [Theory]
+    [InlineData(2, true)]
+    [InlineData(0.999, false)]
+    public void The_figure_of_a_check_is_plotted_only_if_it_breaches_the_limit(double share, bool isPlotted)
+    {
+        var summary = Arrange(Bridge).Summary;
+        var reported = summary.Reported!.Configuration;
+        static Reading Attack(Metric limit, double used) =>
+            limit.Read(Estimate.Exact(used * limit.Limit!.Value, paths: 64)) with { Source = ReadingSource.Tactic };
+        var attacked = reported with { Limits = [.. summary.Limits.Select(limit => Attack(limit, share))] };
+        var all = summary.Configurations.Select(c => c.Cell == reported.Cell ? attacked : c);
+        var sweep = new PlottedSweep(summary with { Configurations = [.. all] }, attacked);
+
+        var chart = new ParameterChart(sweep, axis: 0).Create();
+        var tradeOff = Assert.Single(new TradeOffCharts(sweep).Create());
+
+        var points = Assert.IsType<CartesianPlot>(chart.Plots[0]).Series[0].Points;
+        Assert.Equal(isPlotted, points.Any(point => point.Y == share));
+        var plot = Assert.IsType<CartesianPlot>(tradeOff.Plots[0]);
+        Assert.Equal(isPlotted, plot.Series[0].Points.Any(point => point.Y == share * plot.Y.Limit!.Value));
+        Assert.Equal(isPlotted, chart.Caption.Contains("tactic", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public void A_square_is_green_only_if_the_gate_passes_it(bool isFinished)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Reporting.Formatting;
 
@@ -18,6 +19,12 @@ public class FiguresTests
     [InlineData(1e-9, 0, "$1e-9")]
     public void An_amount_has_three_digits_unless_its_limit_needs_more(double value, double limit, string expected) =>
         Assert.Equal(expected, Figures.Format(value, Usd.Info, limit));
+
+    [Theory]
+    [InlineData(0.8446, 0.8504, "84.4 to 85.1 %")]
+    [InlineData(0.844, 0.851, "84.4 to 85.1 %")]
+    public void An_interval_is_rounded_outwards(double low, double high, string expected) =>
+        Assert.Equal(expected, Figures.FormatInterval(new Estimate(0.8504, low, high, 0.001, 512), Fraction.Info, []));
 
     [Fact]
     public void A_printed_share_is_always_on_the_same_side_of_the_limit_as_the_value()
