@@ -44,8 +44,6 @@ internal sealed class ParameterChart
     /// <summary>False for values that are spaced evenly, between which a slope would mean nothing.</summary>
     private bool IsToScale => Parameter.Unit is not null && _values.All(double.IsFinite);
 
-    private SeriesStyle Style => IsToScale ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
-
     private string Legend => _line.Exists(c => c.Limits.Any(r => r.IsPartial)) ? PlottedSweep.HollowLegend : "";
 
     /// <summary>Counts the values that were tested, of which a shortlist has only some.</summary>
@@ -79,7 +77,7 @@ internal sealed class ParameterChart
     public Chart Create(PlottedMetric plotted)
     {
         var points = _line.Select((c, i) => CreatePoint(plotted, i, 1) with { Colour = PlottedSweep.GetColour(c) });
-        var series = new ChartSeries(plotted.Metric.Label, Style, ChartColour.Accent, [.. points]);
+        var series = new ChartSeries(plotted.Metric.Label, GetStyle(plotted), ChartColour.Accent, [.. points]);
         var caption = plotted.Metric.Limit is null ? "In the scenario." : $"Green: within the limit.{Legend}";
         caption += ValuesShown + PlottedSweep.ExplainColours(_line) + PlottedSweep.ExplainChecks(_line, [plotted]);
         var plot = CreatePlot(plotted.CreateAxis(_line), [series]);
@@ -88,6 +86,9 @@ internal sealed class ParameterChart
 
     private static string DescribeShown(int shown, int total, string noun) =>
         shown < total ? $" {shown} of {total:N0} {noun}." : "";
+
+    private SeriesStyle GetStyle(PlottedMetric plotted) =>
+        IsToScale && plotted.ShowsTrend(_line) ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
 
     private CartesianPlot CreatePlot(ChartAxis y, ChartSeries[] series)
     {
@@ -114,7 +115,8 @@ internal sealed class ParameterChart
         }
 
         var name = Prose.Capitalise(_sweep.GetShortName(metric));
-        return new(name, Style, ChartSeries.GetColour(index), [.. _line.Select(CreateShare)]) { IsLabelled = true };
+        ChartPoint[] points = [.. _line.Select(CreateShare)];
+        return new(name, GetStyle(limit), ChartSeries.GetColour(index), points) { IsLabelled = true };
     }
 
     private ChartPoint CreatePoint(PlottedMetric plotted, int index, double unit)

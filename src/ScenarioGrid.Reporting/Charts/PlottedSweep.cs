@@ -16,6 +16,9 @@ internal sealed record PlottedMetric(Metric Metric, Func<ConfigurationSummary, R
     /// <summary>Reads the figure under conditions that all configurations faced. Only these show a trend.</summary>
     public Func<ConfigurationSummary, Reading> ReadSwept { get; init; } = Read;
 
+    /// <summary>Returns false if a figure is from a check, so that a line through them would be no trend.</summary>
+    public bool ShowsTrend(IEnumerable<ConfigurationSummary> line) => line.All(c => Read(c).IsFromSweep);
+
     public ChartAxis CreateAxis(IEnumerable<ConfigurationSummary> configurations)
     {
         var values = configurations.Select(configuration => Read(configuration).Value).Append(Metric.Limit ?? 0);

@@ -104,7 +104,8 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         var others = PlottedSweep.GetDifferences(line[0], sweep.Reported).Where(axis => axis != pair.Axis);
         var name = string.Join(", ", others.Select(axis => sweep.FormatSetting(line[0], axis)));
         var isNumeric = pair.Axis is { } along && sweep.Summary.Parameters[along].Unit is not null;
-        var style = isNumeric ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
+        var isTrend = isNumeric && pair.X.ShowsTrend(line) && pair.Y.ShowsTrend(line);
+        var style = isTrend ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
         return new ChartSeries(name, style, isMain ? ChartColour.Accent : ChartColour.Faint, [.. points])
         {
             IsLabelled = !isMain && line.Count > 1,

@@ -72,6 +72,7 @@ public sealed class ReplayCaseTests
         var text = $$"""
             version: 1
             campaign: claim
+            paths: 32
             scenario:
               horizon: 1d
               tick: 30m

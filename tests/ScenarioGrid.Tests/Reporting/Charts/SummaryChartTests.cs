@@ -86,6 +86,7 @@ public class SummaryChartTests
         Assert.Equal(isPlotted, points.Any(point => point.Y == share));
         var plot = Assert.IsType<CartesianPlot>(tradeOff.Plots[0]);
         Assert.Equal(isPlotted, plot.Series[0].Points.Any(point => point.Y == share * plot.Y.Limit!.Value));
+        Assert.Equal(isPlotted ? SeriesStyle.Points : SeriesStyle.ConnectedPoints, plot.Series[0].Style);
         Assert.Equal(isPlotted, chart.Caption.Contains("tactic", StringComparison.Ordinal));
     }
 
