@@ -30,8 +30,8 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
     /// <summary>Returns the change from the first to the last point, from -1 to 1. It is positive if worse.</summary>
     private static double GetChange(PlottedMetric plotted, List<ConfigurationSummary> points)
     {
-        var first = Math.Min(plotted.Read(points[0]).Value, double.MaxValue);
-        var last = Math.Min(plotted.Read(points[^1]).Value, double.MaxValue);
+        var first = Math.Min(plotted.ReadSwept(points[0]).Value, double.MaxValue);
+        var last = Math.Min(plotted.ReadSwept(points[^1]).Value, double.MaxValue);
         var change = (last - first) / Math.Max(Math.Abs(first), Math.Abs(last));
         return plotted.Metric.IsHigherBetter == true ? -change : change;
     }
@@ -79,7 +79,7 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         ChartSeries[] series = [.. lines.Select(line => CreateSeries(pair, line))];
         var plot = new CartesianPlot(pair.X.CreateAxis(shown), pair.Y.CreateAxis(shown), series);
         caption += (plot.X.Limit ?? plot.Y.Limit) is null ? "" : " The green area meets your limits.";
-        caption += PlottedSweep.ExplainColours(shown);
+        caption += PlottedSweep.ExplainColours(shown) + PlottedSweep.ExplainChecks(shown, [pair.X, pair.Y]);
         var hasHollow = series.Any(line => line.Points.Any(point => point.IsHollow == true));
         caption += hasHollow ? PlottedSweep.HollowLegend : "";
         var second = ReadingText.GetLabel(pair.X.Metric.Goal).ToLowerInvariant();
@@ -104,7 +104,8 @@ internal sealed class TradeOffCharts(PlottedSweep sweep)
         var others = PlottedSweep.GetDifferences(line[0], sweep.Reported).Where(axis => axis != pair.Axis);
         var name = string.Join(", ", others.Select(axis => sweep.FormatSetting(line[0], axis)));
         var isNumeric = pair.Axis is { } along && sweep.Summary.Parameters[along].Unit is not null;
-        var style = isNumeric ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
+        var isTrend = isNumeric && pair.X.ShowsTrend(line) && pair.Y.ShowsTrend(line);
+        var style = isTrend ? SeriesStyle.ConnectedPoints : SeriesStyle.Points;
         return new ChartSeries(name, style, isMain ? ChartColour.Accent : ChartColour.Faint, [.. points])
         {
             IsLabelled = !isMain && line.Count > 1,
