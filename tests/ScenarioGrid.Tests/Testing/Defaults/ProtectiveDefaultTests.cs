@@ -15,6 +15,9 @@ public class ProtectiveDefaultTests
         // The loader requires these sizes of a limiter that is on, so their defaults never apply.
         "bucketCapacity", "bucketRate",
 
+        // Netting loosens a limiter that the campaign states. Without it, the limiter has exactly its stated sizes.
+        "nettedShare",
+
         // This applies only if the campaign states cross margin or responsive traders.
         "perpetual-margin.freeCollateralShare",
 
