@@ -38,6 +38,10 @@ internal sealed class EventRelations(Connection connection, GeneratedSystem syst
 
     private bool IsOnChain => connection.Slot.Name == WellKnownNames.Slots.Chain;
 
+    /// <summary>True if the provider only stands for its market, so that its own stoppage must not arrive.</summary>
+    private bool ReadsMarketOfOracle =>
+        connection.Provider.Family == Family.Oracles && connection.Consumer.IsMarketSlot(connection.Slot.Name);
+
     private bool ReadsProvider => IsOnChain || connection.Slot.Ports.Any(port => port.Kind == LaneKind.Input);
 
     private bool UsesGas => connection.Slot.Ports.Any(port => port.Kind == LaneKind.Push && port.Unit == Gas.Info);
@@ -51,7 +55,8 @@ internal sealed class EventRelations(Connection connection, GeneratedSystem syst
         var violations = relation switch
         {
             StoppagesAgree => CompareStoppages(),
-            StoppageArrives when ReadsProvider => Stoppages.Where(IsVisible).Select(FindMissingEffect),
+            StoppageArrives when ReadsProvider && !ReadsMarketOfOracle =>
+                Stoppages.Where(IsVisible).Select(FindMissingEffect),
             TheftArrives when ReadsProvider && system.Has(Theft) => [FindMissingEffect(Theft)],
             HaltStopsMoney when IsOnChain && system.Has(PauseFromStart) => HaltChain(),
             GasIsPaid when UsesGas && system.Has(Congestion) && IsVisible(Congestion) =>

@@ -40,7 +40,7 @@ public class SearchCommandTests(SmallRun run)
     {
         var ended = await ConsoleRun.RunAsync("balance", SmallRun.File, "--runs", run.Root, "--id", "done");
 
-        var message = Assert.Single(ended.Expect(ExitCode.NotFound).ErrorLines);
+        var message = Assert.Single(ended.Expect(ExitCode.Usage).ErrorLines);
         Assert.Contains($"{run.Run} exists", message, StringComparison.Ordinal);
     }
 

@@ -15,7 +15,8 @@ public class LibraryFindingsTests
     private static readonly FindingCode[] Remarks =
     [
         FindingCode.Shortlist, FindingCode.FiguresCutOff, FindingCode.Closest, FindingCode.PassedOver,
-        FindingCode.MorePaths, FindingCode.LimitReached, FindingCode.LimitBlocks,
+        FindingCode.MorePaths, FindingCode.LimitReached, FindingCode.LimitBlocks, FindingCode.Chosen,
+        FindingCode.HoldsSoFar,
     ];
 
     [Fact]

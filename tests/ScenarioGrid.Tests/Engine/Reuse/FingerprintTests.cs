@@ -77,7 +77,7 @@ public sealed class FingerprintTests
         string[] withoutEffect =
         [
             "MeasuresOnlyCriteria", "KeepsPathValues", "OmitsEstimates", "Probed", "TracedCase", "NamedCase",
-            "HasProvisionalGrid", "Retest", "ValuesFrom", "ValueColumns", "LossHorizon", "CheckedCell",
+            "HasProvisionalGrid", "Retest", "ValuesFrom", "ValueColumns", "LossHorizon", "CheckedCell", "ShorterCase",
         ];
 
         Assert.Empty(options.Except(withoutEffect).Except(typeof(SimulationInput).GetProperties().Select(p => p.Name)));
