@@ -111,7 +111,7 @@ class Run:
         ranges = {bounds["parameter"]: bounds for bounds in (grid["region"] or {"ranges": []})["ranges"]}
         rows = [
             {"name": parameter["name"], **effect, **ranges.get(index, {})}
-            for index, (parameter, effect) in enumerate(zip(self.report["parameters"], grid["settings"]))
+            for index, (parameter, effect) in enumerate(zip(self.report["parameters"], grid["settings"], strict=False))
         ]
         columns = ["name", "from", "to", "choices", "matters", "share", "totalShare", "goalShare"]
         return pd.DataFrame(rows, columns=columns).set_index("name")
@@ -137,7 +137,7 @@ class Run:
                 "cell": cell["cell"],
                 "name": cell["name"],
                 **cell["parameters"],
-                **dict(zip(names, map(get_value, cell["objectives"] + cell["limits"]))),
+                **dict(zip(names, map(get_value, cell["objectives"] + cell["limits"]), strict=False)),
                 "verdict": cell["verdict"],
                 "reason": cell["reason"],
             }

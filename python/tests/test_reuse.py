@@ -8,7 +8,6 @@ import urllib.parse
 from pathlib import Path
 
 import pytest
-
 import scenariogrid as sg
 from scenariogrid._tool import find_command
 

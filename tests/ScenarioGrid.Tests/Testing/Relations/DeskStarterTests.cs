@@ -41,7 +41,7 @@ public sealed class DeskStarterTests : IDisposable
         var limits = text[text.IndexOf("limits:", StringComparison.Ordinal)..];
         var path = Path.Combine(_folder.FullName, "campaign.yaml");
         File.WriteAllText(path, scenario + limits);
-        string[] settings = [crash, "draft=false", "hedger.interval=1d", "paths=96", "uncertainties={}"];
+        string[] settings = [crash, "draft=false", "hedger.interval=1d", "paths=96", "uncertainties={}", "labels={}"];
         return CampaignLoader.Load(path, BuiltInComponents.Catalog, settings, Cases);
     }
 }
