@@ -56,7 +56,6 @@ internal static class Exemptions
             "The portfolio rebalances at the market price during a gradual move, as its owner would. The oracle only "
             + "decides its liquidation."),
 
-
         new(LargerFallHidesNoLoss, "balanced-portfolio.router treasury.router", "principal-token-venue",
             "The tokens that the thin pool cannot buy are valued at the market price. A sale there costs more."),
 
