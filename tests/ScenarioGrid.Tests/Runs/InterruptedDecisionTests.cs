@@ -25,7 +25,7 @@ public sealed class InterruptedDecisionTests : IDisposable
         var all = new RemoteRunner(_campaign, whole);
         var expected = Decide(whole, all);
         using var folder = Sweep("interrupted");
-        var first = new RemoteRunner(_campaign, folder, all.Cases - 1);
+        var first = new RemoteRunner(_campaign, folder, all.LastSimulatedCase - 1);
 
         Assert.Throws<OperationCanceledException>(() => Decide(folder, first));
         File.AppendAllText(Directory.GetFiles(folder.FullPath, "*.values")[0], "an incomplete record");
@@ -89,6 +89,9 @@ public sealed class InterruptedDecisionTests : IDisposable
 
         public int Cases { get; private set; }
 
+        /// <summary>The number of the last case that the store could not serve.</summary>
+        public int LastSimulatedCase { get; private set; }
+
         public long PathTicks { get; private set; }
 
         public List<string> Steps { get; } = [];
@@ -108,7 +111,10 @@ public sealed class InterruptedDecisionTests : IDisposable
             {
                 Store = _store, CountPathTicks = count => PathTicks += count,
             };
-            return runner.Run([CaseRequest.FromJson(request.ToJson())])[0];
+            var before = PathTicks;
+            var result = runner.Run([CaseRequest.FromJson(request.ToJson())])[0];
+            LastSimulatedCase = PathTicks > before ? Cases : LastSimulatedCase;
+            return result;
         }
     }
 }

@@ -100,7 +100,7 @@ public class SignTests
         [
             campaign.WithPaths(32).Text,
             CanonicalText.From(campaign.Text),
-            WhatIfEditor.Apply(form, [new(EditKind.Today, "move.size", size)]),
+            WhatIfEditor.Apply(form, [new(EditKind.Today, "move.size", size.Trim('\''))]),
         ];
 
         foreach (var text in texts)
