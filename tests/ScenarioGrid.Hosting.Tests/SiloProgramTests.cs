@@ -41,17 +41,18 @@ public sealed class SiloProgramTests : IDisposable
     }
 
     [Theory]
-    [InlineData("scenariogrid token new")]
-    [InlineData("--new-certificate", "--http", "none")]
-    [InlineData("did you mean '--redis'?", "--reddis", "x:1")]
-    [InlineData("every network", "--address", "0.0.0.0")]
-    public async Task An_invalid_setting_gives_exit_code_78_and_one_line(string part, params string[] flags)
+    [InlineData("scenariogrid token new", 3)]
+    [InlineData("--new-certificate", 2, "--http", "none")]
+    [InlineData("did you mean '--redis'?", 1, "--reddis", "x:1")]
+    [InlineData("every network", 1, "--address", "0.0.0.0")]
+    public async Task An_invalid_setting_gives_exit_code_78_and_its_remedy(string part, int count, params string[] flags)
     {
         using var silo = Start(flags);
         await silo.WaitForExitAsync();
         var lines = (await silo.StandardError.ReadToEndAsync()).TrimEnd().Split('\n');
         Assert.Equal(78, silo.ExitCode);
-        Assert.Contains(part, Assert.Single(lines), StringComparison.Ordinal);
+        Assert.Equal(count, lines.Length);
+        Assert.Contains(part, lines[0], StringComparison.Ordinal);
     }
 
     [Theory]
