@@ -45,7 +45,7 @@ public sealed class SiloProgramTests : IDisposable
     [InlineData("--new-certificate", 2, "--http", "none")]
     [InlineData("did you mean '--redis'?", 1, "--reddis", "x:1")]
     [InlineData("every network", 1, "--address", "0.0.0.0")]
-    public async Task An_invalid_setting_gives_exit_code_78_and_its_remedy(string part, int count, params string[] flags)
+    public async Task An_invalid_setting_gives_exit_code_78_and_a_remedy(string part, int count, params string[] flags)
     {
         using var silo = Start(flags);
         await silo.WaitForExitAsync();
