@@ -123,7 +123,7 @@ internal sealed class ClusterValues(
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            // Whoever needs these values simulates them again.
+            // A task that needs these values simulates them again.
         }
         finally
         {

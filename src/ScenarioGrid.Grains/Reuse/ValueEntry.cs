@@ -18,7 +18,7 @@ internal sealed record ValueEntry(
     /// <summary>The length of an outline. Every record is longer.</summary>
     public const int OutlineBytes = RecordHeader.Size + sizeof(ulong);
 
-    /// <summary>The checksum, which tells the records of a group apart.</summary>
+    /// <summary>The checksum, which distinguishes the records of a group.</summary>
     public ulong Checksum => BitConverter.ToUInt64(Bytes.AsSpan(^sizeof(ulong)));
 
     /// <summary>The approximate memory of the entry and of its place in an index, in bytes.</summary>

@@ -12,7 +12,7 @@ namespace ScenarioGrid.Web.Pages;
 /// <remarks>
 /// The state of the page is the text of its campaign. A request also has the edits that are not in that text yet. The
 /// answer has the text with all valid ones, which the browser adopts. Only for the files of a book, the text is written
-/// anew from the changes on Book, until the first edit on another tab.
+/// again from the changes on Book, until the first edit on another tab.
 /// </remarks>
 /// <param name="Source">A file, a run after <see cref="RunPrefix"/>, or an example after <see cref="ExamplePrefix"/>.
 /// </param>
