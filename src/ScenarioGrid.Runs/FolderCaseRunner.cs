@@ -15,6 +15,9 @@ public sealed class FolderCaseRunner(RunFolder folder, ICaseRunner inner) : ICas
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => inner.Run(requests);
 
     /// <inheritdoc/>
+    public Guess? CreateGuess() => inner.CreateGuess();
+
+    /// <inheritdoc/>
     public void BeginStep(string name)
     {
         folder.Work.Begin(name);

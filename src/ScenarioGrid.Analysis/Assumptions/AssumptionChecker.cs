@@ -54,6 +54,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         }
 
         // A percentile of a loss is often 0 in several cases. The first draws then show which is the tightest.
+        using var certain = AnticipateDraws(candidates.Where(cases => cases.Count == 1).Select(cases => cases[0]));
         JointDraws.Extend(all, runner);
         if (FindError(all) is { } failed)
         {
@@ -63,7 +64,9 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
         // These few draws can add a case, but cannot excuse one that is tighter at the stated values.
         var tests = candidates.Select(cases => cases.MaxBy(test => (-test.StatedMargin, test.Sample.Harm))!)
             .Union(candidates.Select(cases => cases.MaxBy(test => (test.Sample.Harm, -test.StatedMargin))!)).ToList();
-        var refutation = FindBreach(tests) ?? CheckListedValues(tests);
+        var refutation = FindBreach(tests);
+        using var chosen = refutation is null ? AnticipateDraws(tests) : null;
+        refutation ??= CheckListedValues(tests);
         while (refutation is null && tests.FindAll(test => !test.IsDecided) is { Count: > 0 } open)
         {
             JointDraws.Extend([.. open.Select(test => test.Draws).Distinct()], runner);
@@ -72,6 +75,10 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
 
         return refutation ?? DescribeTightest(tests)!;
     }
+
+    private Guess? AnticipateDraws(IEnumerable<Test> tests) => runner.CreateGuess()?.Start(
+        Odds.Likely,
+        tests.GroupBy(test => test.Draws, test => test.Limit).SelectMany(same => same.Key.ListNeededDraws(same)));
 
     private AssumptionCheck? FindError(List<JointDraws> all) =>
         all.Find(draws => draws.Error is not null) is { } failed ? DescribeError(failed, failed.Error!) : null;

@@ -78,12 +78,21 @@ internal sealed class JointDraws(VariedCase varied)
     /// <summary>Returns true if more draws are not allowed, or are unlikely to change the answer for a limit.</summary>
     public bool IsDecided(int limit)
     {
-        // Only the intervals of percentiles and probabilities allow for a loss that no draw has shown.
-        var isBounded = varied.Campaign.Limits[limit].Estimator.BoundsUnobservedEvents;
-        var fewestToHold = isBounded ? 2 * MinDraws : FullDraws / 2;
         var sample = GetSample(limit);
         return _results.Count >= FullDraws
-            || ((!sample.Holds || _results.Count >= fewestToHold) && sample.IsClear(PathsPerDraw / 2));
+            || ((!sample.Holds || _results.Count >= GetFewestToHold(limit)) && sample.IsClear(PathsPerDraw / 2));
+    }
+
+    /// <summary>Returns the further draws that some limits need before they can hold.</summary>
+    public IEnumerable<CaseRequest> ListNeededDraws(IEnumerable<int> limits)
+    {
+        var end = _results.Count;
+        while (end < Math.Min(limits.Max(GetFewestToHold), FullDraws))
+        {
+            end += CountNextRound(end);
+        }
+
+        return Enumerable.Range(_attempts, end - _results.Count).Select(n => CreateRequest(n, varied.Draw(n)));
     }
 
     /// <summary>Returns the check whose figures are those of a sample of this case.</summary>
@@ -113,9 +122,14 @@ internal sealed class JointDraws(VariedCase varied)
         }
     }
 
-    /// <summary>Returns the numbers of the next draws, which bring the total to 32, 64, 128, 192 and so on.</summary>
-    private IEnumerable<int> GetNextRound() => Enumerable.Range(
-        _attempts, Math.Min(Math.Clamp(_results.Count, MinDraws, 2 * MinDraws), FullDraws - _results.Count));
+    /// <remarks>Only the intervals of percentiles and probabilities allow for a loss that no draw has shown.</remarks>
+    private int GetFewestToHold(int limit) =>
+        varied.Campaign.Limits[limit].Estimator.BoundsUnobservedEvents ? 2 * MinDraws : FullDraws / 2;
+
+    private IEnumerable<int> GetNextRound() => Enumerable.Range(_attempts, CountNextRound(_results.Count));
+
+    /// <summary>Returns the size of the next round, which brings the total to 32, 64, 128, 192 and so on.</summary>
+    private int CountNextRound(int draws) => Math.Min(Math.Clamp(draws, MinDraws, 2 * MinDraws), FullDraws - draws);
 
     private CaseRequest CreateRequest(int number, double[] values) =>
         varied.CreateRequest(varied.Set(values), PathsPerDraw) with

@@ -56,12 +56,16 @@ internal sealed class PairedCases
             known.Request.Settings.SequenceEqual(request.Settings)
             && request == known.Request with { Settings = request.Settings }).Result;
 
-        inCase = inCase with { IncludesUnstoredMeasures = !inCase.MeasuresOnlyCriteria };
-        var requests = Array.ConvertAll(configurations, settings => Configure(inCase, settings));
+        var requests = CreateRequests(inCase, configurations);
         var missing = Array.FindAll(requests, request => Find(request) is null);
         _known.AddRange(missing.Zip(missing.Length == 0 ? [] : _runner.Run(missing)));
         return Array.ConvertAll(requests, request => Find(request)!);
     }
+
+    /// <summary>Lets idle workers start cases that will be run in some configurations. Returns null if there are none.
+    /// </summary>
+    public Guess? Anticipate(IEnumerable<CaseRequest> cases, params double[][] configurations) =>
+        _runner.CreateGuess()?.Start(Odds.Likely, cases.SelectMany(inCase => CreateRequests(inCase, configurations)));
 
     /// <summary>Returns the exact figures of one of the cases in a configuration.</summary>
     public CaseFigures GetFigures(CaseRequest inCase, double[] configuration)
@@ -92,6 +96,12 @@ internal sealed class PairedCases
     /// <summary>Returns the request for the same case in another configuration.</summary>
     public static CaseRequest Configure(CaseRequest inCase, double[] settings) =>
         inCase with { Settings = [.. settings, .. inCase.Settings[settings.Length..]] };
+
+    private static CaseRequest[] CreateRequests(CaseRequest inCase, double[][] configurations)
+    {
+        var measured = inCase with { IncludesUnstoredMeasures = !inCase.MeasuresOnlyCriteria };
+        return Array.ConvertAll(configurations, settings => Configure(measured, settings));
+    }
 
     private Estimate GetMean(CellResult result, int measure) =>
         result.At(measure, Campaign.Statistics.ToList().IndexOf("mean"), Campaign.Statistics.Count);

@@ -114,22 +114,24 @@ internal sealed class RiskReductionStep : IDecisionStep
         changes.FindAll(AddsCap).ForEach(change => baseline[change.Index] = proposal.Settings[change.Index]);
 
         var campaign = state.Campaign;
+        static CaseRequest Narrow(CaseRequest request) => request with { MeasuresOnlyCriteria = true };
         bool IsNoWorse(CaseRequest request) =>
-            cases.Run(request with { MeasuresOnlyCriteria = true }, baseline, proposal.Settings)
-                is [{ Error: null } before, { Error: null } after]
+            cases.Run(Narrow(request), baseline, proposal.Settings) is [{ Error: null } before, { Error: null } after]
             && !LimitShift.Compare(campaign, before, after, stressCase: null).Any(shift => shift.IsWorse);
 
-        // A tighter term can do its harm later, as when a lower outflow limit lets a queue grow.
-        bool IsNoWorseLater(CaseRequest request)
+        var stored = changes.Exists(AddsCap) ? null : CompareStored(state, proposal);
+        if (stored?.Exists(shift => shift.IsWorse) == true)
         {
-            var continued = cases.Continue(request, baseline, proposal.Settings);
-            var firstPaths = continued with { Paths = Math.Min(ScreeningPaths, request.Paths) };
-            return IsNoWorse(firstPaths) || IsNoWorse(continued);
+            return false;
         }
 
-        var stored = changes.Exists(AddsCap) ? null : CompareStored(state, proposal);
-        var holdsAsStated = stored is null ? cases.Stated.All(IsNoWorse) : !stored.Exists(shift => shift.IsWorse);
-        return holdsAsStated && cases.Tactics.All(IsNoWorse) && cases.Stated.Concat(cases.Tactics).All(IsNoWorseLater);
+        // A tighter term can do its harm later, as when a lower outflow limit lets a queue grow.
+        double[][] pair = [baseline, proposal.Settings];
+        var later = cases.Stated.Concat(cases.Tactics).Select(inCase => cases.Continue(inCase, pair));
+        static CaseRequest Screen(CaseRequest all) => all with { Paths = Math.Min(ScreeningPaths, all.Paths) };
+        CaseRequest[] atHorizon = stored is null ? [.. cases.Stated, .. cases.Tactics] : cases.Tactics;
+        using var guess = cases.Anticipate(atHorizon.Concat(later.Select(Screen)).Select(Narrow), pair);
+        return atHorizon.All(IsNoWorse) && later.All(inCase => IsNoWorse(Screen(inCase)) || IsNoWorse(inCase));
     }
 
     /// <summary>Compares the results of the sweep, or returns null if their stress cases differ.</summary>

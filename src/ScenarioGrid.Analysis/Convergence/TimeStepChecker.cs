@@ -18,6 +18,8 @@ namespace ScenarioGrid.Analysis.Convergence;
 /// <param name="frontier">The evaluated cells and the recommendation.</param>
 internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResult> results, Frontier frontier)
 {
+    public const string StepName = "time step";
+
     /// <summary>The number of paths of each case, if the campaign has as many and the budget allows it.</summary>
     public const int MaxPaths = 64;
 
@@ -67,7 +69,7 @@ internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResul
                 own.LongestTick, own.ShortestTick, Paths: 0, [.. cases.Select(c => c.ToError(Reason))]);
         }
 
-        runner.BeginStep("time step");
+        runner.BeginStep(StepName);
         return Check(cases, fineGrid, paths, runner);
     }
 
@@ -111,9 +113,15 @@ internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResul
         var simulated = CoupledSimulation.Run([.. trials.Select(trial => trial.Coupled)], measures, runner);
         var compared = trials.Zip(simulated, (t, values) => Compare(new(t.Campaign), t.Case, values, e => e.Compare()))
             .ToArray();
-        foreach (var (index, trial) in trials.Index().Where(entry => IsInDoubt(compared[entry.Index])))
+        var doubts = trials.Index().Where(entry => IsInDoubt(compared[entry.Index]))
+            .Select(entry => (entry.Index, Coupled: Refine(entry.Item)))
+            .Where(doubt => doubt.Coupled is not null).ToList();
+        var longer = doubts.ConvertAll(doubt => doubt.Coupled!);
+        var refined = longer.Count == 0 ? [] : CoupledSimulation.Run(longer, measures, runner);
+        foreach (var ((index, _), values) in doubts.Zip(refined))
         {
-            compared[index] = Refine(trial, measures, runner) ?? compared[index];
+            var trial = trials[index];
+            compared[index] = Compare(new(trial.Campaign), trial.Case, values, e => e.CompareDirectly());
         }
 
         foreach (var ((index, _), without) in withExclusions.Zip(compared[cases.Length..]))
@@ -132,20 +140,13 @@ internal sealed class TimeStepChecker(Campaign campaign, IReadOnlyList<CellResul
         compared.Limits.Any(limit => !limit.Confirms())
         && compared.Limits.All(limit => limit is { Verdict: Verdict.Pass, FineVerdict: not Verdict.Fail });
 
-    /// <summary>Tests a case again with more paths. Returns null if the budget allows no more.</summary>
-    private static CheckedCase? Refine(Trial trial, int[] measures, ICaseRunner runner)
+    /// <summary>Returns a case with more paths, or null if the budget allows no more.</summary>
+    private static CoupledCase? Refine(Trial trial)
     {
         var coupled = trial.Coupled;
         var wanted = (long)RefinementFactor * Estimate.CountPaths(trial.Case.Criteria);
-        var paths = Math.Min(wanted, (long)MaxBudget / coupled.FineGrid.Count);
-        if (paths <= coupled.Request.Paths)
-        {
-            return null;
-        }
-
-        var refined = coupled with { Request = coupled.Request with { Paths = (int)paths } };
-        var values = CoupledSimulation.Run([refined], measures, runner)[0];
-        return Compare(new(trial.Campaign), trial.Case, values, extrapolation => extrapolation.CompareDirectly());
+        var paths = (int)Math.Min(wanted, (long)MaxBudget / coupled.FineGrid.Count);
+        return paths > coupled.Request.Paths ? coupled with { Request = coupled.Request with { Paths = paths } } : null;
     }
 
     private IEnumerable<ExcludedAttack> GetExcluded(double[] settings) =>

@@ -20,14 +20,17 @@ public static class DecisionProcess
     /// <param name="runner">The executor of further cases of the campaign.</param>
     /// <param name="stop">Cancels the process between its steps.</param>
     public static DecisionEvidence Run(
-        Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, CancellationToken stop) =>
-        Run(campaign, results, readSwept: null, runner, stop);
+        Campaign campaign, IReadOnlyList<CellResult> results, ICaseRunner runner, CancellationToken stop)
+    {
+        using var lookahead = new Lookahead(runner);
+        return Run(campaign, results, readSwept: null, runner, lookahead, stop);
+    }
 
     /// <summary>Gathers the evidence for a shortlist. The other cells of the sweep are read when they are needed.
     /// </summary>
     internal static DecisionEvidence Run(
         Campaign campaign, IReadOnlyList<CellResult> results, Func<long, CellResult>? readSwept, ICaseRunner runner,
-        CancellationToken stop)
+        Lookahead lookahead, CancellationToken stop)
     {
         if (campaign.CriterionStatistics().Count == 0)
         {
@@ -37,7 +40,8 @@ public static class DecisionProcess
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
         var alternatives = new Alternatives();
         var steps = CreateSteps(new MorePathsStep(alternatives.FindUndecided), alternatives, readSwept);
-        var decided = Apply(steps, swept, runner, stop);
+        var decided = Apply(steps, swept, runner, stop, lookahead);
+        lookahead.ObserveCheck(decided, TimeStepChecker.StepName);
         return TestOtherLimits(decided, runner, stop) ?? CheckTimeStep(decided, runner);
     }
 
@@ -67,11 +71,13 @@ public static class DecisionProcess
 
     /// <summary>Applies steps until none has anything to add.</summary>
     internal static DecisionState Apply(
-        IDecisionStep[] steps, DecisionState state, ICaseRunner runner, CancellationToken stop)
+        IDecisionStep[] steps, DecisionState state, ICaseRunner runner, CancellationToken stop,
+        Lookahead? lookahead = null)
     {
         while (true)
         {
-            var added = steps.Select(step => Advance(step, state, runner)).FirstOrDefault(next => next is not null);
+            var added = steps.Select(step => Advance(step, state, runner, lookahead))
+                .FirstOrDefault(next => next is not null);
             if (added is null)
             {
                 return state;
@@ -105,7 +111,8 @@ public static class DecisionProcess
         var sampling = new MorePathsStep();
         IDecisionStep[] steps =
             [.. CreateVerdictSteps(sampling), .. CreateCheckSteps(), new EqualPathsStep(sampling), new ConditionStep()];
-        other = Apply(steps, other, runner, stop);
+        using var lookahead = new Lookahead(runner);
+        other = Apply(steps, other, runner, stop, lookahead);
         if (!InheritedBreaches.AreConfirmed(other, limits, named))
         {
             return null;
@@ -119,9 +126,16 @@ public static class DecisionProcess
         };
     }
 
-    private static DecisionEvidence? Advance(IDecisionStep step, DecisionState state, ICaseRunner runner)
+    private static DecisionEvidence? Advance(
+        IDecisionStep step, DecisionState state, ICaseRunner runner, Lookahead? lookahead)
     {
-        var named = new StepRunner(step.Name, runner);
+        Action? starting = step switch
+        {
+            StoppedCellsStep or LosingAttackStep or MorePathsStep => null,
+            TacticStep => () => lookahead?.ObserveSearch(state),
+            _ => () => lookahead?.ObserveCheck(state, step.Name),
+        };
+        var named = new StepRunner(step.Name, runner, starting);
         return step.Advance(state, new ExcludingRunner(state.Campaign, state.Evidence.ExcludedAttacks, named));
     }
 
@@ -145,21 +159,4 @@ public static class DecisionProcess
         new RiskReductionStep(),
         new ConditionStep(),
     ];
-
-    /// <summary>Announces a step only when it simulates, because most calls of a step have nothing to add.</summary>
-    private sealed class StepRunner(string name, ICaseRunner inner) : ICaseRunner
-    {
-        public int Workers => inner.Workers;
-
-        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
-        {
-            if (requests.Count == 0)
-            {
-                return [];
-            }
-
-            inner.BeginStep(name);
-            return inner.Run(requests);
-        }
-    }
 }

@@ -71,6 +71,9 @@ public sealed class SweepDecision
     /// <summary>True if the shortlist has room for every cell.</summary>
     public bool KeepsAllCells => _promising is null;
 
+    /// <summary>True if the stress map follows the decision, so that idle workers may start on it.</summary>
+    public bool ExpectsMap { get; set; }
+
     /// <summary>The results on the shortlist, in cell order.</summary>
     public IReadOnlyList<CellResult> Results =>
         [.. _kept.Concat(_promising?.Results ?? []).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)];
@@ -144,7 +147,9 @@ public sealed class SweepDecision
             return SearchWork(Results, runner, stop);
         }
 
-        var evidence = DecisionProcess.Run(_campaign, Results, KeepsAllCells ? null : readSwept, runner, stop);
+        using var lookahead = new Lookahead(runner) { ExpectsReport = forReport, ExpectsMap = ExpectsMap };
+        var omitted = KeepsAllCells ? null : readSwept;
+        var evidence = DecisionProcess.Run(_campaign, Results, omitted, runner, lookahead, stop);
         if (!forReport)
         {
             return evidence;

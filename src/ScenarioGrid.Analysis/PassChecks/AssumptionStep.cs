@@ -15,11 +15,13 @@ namespace ScenarioGrid.Analysis.PassChecks;
 /// </remarks>
 internal sealed class AssumptionStep(Alternatives alternatives) : IDecisionStep
 {
+    public const string StepName = "assumptions";
+
     /// <summary>The number of cells that are checked in a sweep of circumstances (assumed).</summary>
     private const int MaxCircumstances = 16;
 
     /// <inheritdoc/>
-    public string Name => "assumptions";
+    public string Name => StepName;
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
@@ -41,7 +43,8 @@ internal sealed class AssumptionStep(Alternatives alternatives) : IDecisionStep
         return state.Evidence.WithCheck(rows) with { AssumptionChecks = [.. others, check] };
     }
 
-    private static bool LacksCheck(EvaluatedCell cell) => cell is { MeetsLimits: true, IsTested: true }
+    /// <summary>Returns true if a cell passes so far, and its assumed inputs have not been varied.</summary>
+    public static bool LacksCheck(EvaluatedCell cell) => cell is { MeetsLimits: true, IsTested: true }
         && (cell.Assumptions is null || RequiredCase.LacksResult(cell, PassCheck.Assumptions));
 
     private EvaluatedCell? FindNext(DecisionState state)

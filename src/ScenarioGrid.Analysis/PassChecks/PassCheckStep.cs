@@ -51,6 +51,10 @@ internal sealed class PassCheckStep : IDecisionStep
     public DecisionEvidence? Advance(DecisionState state, EvaluatedCell cell, ICaseRunner runner) =>
         NeedsCheck(cell) ? state.Evidence.WithCheck(Check(state, cell, runner)) : null;
 
+    /// <summary>Returns true if a cell passes so far, and lacks one of the checks.</summary>
+    public bool NeedsCheck(EvaluatedCell cell) => cell is { MeetsLimits: true, IsTested: true }
+        && _checks.Any(check => RequiredCase.LacksResult(cell, check.Check));
+
     /// <summary>Returns the cells that the answer names beside the deciding ones.</summary>
     private static IEnumerable<EvaluatedCell> FindShownCells(DecisionState state)
     {
@@ -65,9 +69,6 @@ internal sealed class PassCheckStep : IDecisionStep
         EvaluatedCell?[] cells = [choice.NextStep, .. options.Select(option => option.Cell)];
         return cells.OfType<EvaluatedCell>();
     }
-
-    private bool NeedsCheck(EvaluatedCell cell) => cell is { MeetsLimits: true, IsTested: true }
-        && _checks.Any(check => RequiredCase.LacksResult(cell, check.Check));
 
     private EvaluatedCell? FindNext(DecisionState state)
     {

@@ -30,13 +30,12 @@ public static class StressMapper
     }
 
     /// <summary>Maps the reported configuration of a decision. Returns null if it can have no map.</summary>
-    public static StressMap? Compute(DecisionState state, ICaseRunner runner)
-    {
-        if (state.Frontier.FindReported(state.Campaign.Current) is not { } cell)
-        {
-            return null;
-        }
+    public static StressMap? Compute(DecisionState state, ICaseRunner runner) =>
+        state.Frontier.FindReported(state.Campaign.Current) is { } cell ? Compute(state, cell, runner) : null;
 
+    /// <summary>Maps a configuration of a decision. Returns null if it can have no map.</summary>
+    internal static StressMap? Compute(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
+    {
         // The runner blocks, so the task is complete.
         runner.BeginStep(WorkMeter.Map);
         return ComputeAsync(state.Campaign, cell, state.GetResult(cell.Index), runner).GetAwaiter().GetResult();

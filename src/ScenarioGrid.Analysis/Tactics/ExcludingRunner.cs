@@ -77,6 +77,9 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
         return results;
     }
 
+    /// <inheritdoc/>
+    public Guess? CreateGuess() => inner.CreateGuess()?.Through(own => new ExcludingRunner(campaign, excluded, own));
+
     private bool RunsOnce(CaseRequest request) => request.Block is not null || FindTriedAttack(request) is not null;
 
     private CaseRequest RemoveFromTrial(CaseRequest request)

@@ -38,6 +38,15 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
             : RunSearches(targets, isBrief: false, cell.MeetsLimits).Aggregate(_evidence, Add);
     }
 
+    /// <summary>Runs at once the searches in stress cases that <see cref="Search"/> runs in turn.</summary>
+    public void PrepareStressCases(EvaluatedCell cell)
+    {
+        var ranked = _attacks.Where(IsSearchable).SelectMany(attack => GetStressTargets(cell, attack).Index());
+        var needed = ranked.Where(entry => entry.Index == 0 || cell.MeetsLimits).ToList();
+        LockstepRunner.RunAll(
+            needed, runner, (aim, own) => TacticSearch.Run(aim.Item, GetSize(aim.Item, isBrief: aim.Index > 0), own));
+    }
+
     /// <summary>Tries the tactics that broke other configurations, or left them undecided, against a cell.</summary>
     /// <remarks>
     /// The passing cells with the nearest primary objective are likely to be chosen next, so some are included. Their
@@ -337,14 +346,12 @@ internal sealed class TacticChallenge(DecisionState state, ICaseRunner runner)
         }
     }
 
-    private TacticOutcome[] RunSearches(AttackTarget[] targets, bool isBrief, bool mayPass = true)
-    {
-        SearchSize GetSize(AttackTarget target) => isBrief
-            ? TacticBudget.GetBriefSize(target, _results[target.Cell].Paths)
-            : new TacticBudget(state).GetSize(target, _results[target.Cell].Paths, mayPass);
+    private List<TacticOutcome> RunSearches(AttackTarget[] targets, bool isBrief, bool mayPass = true) =>
+        LockstepRunner.RunAll(targets, runner, (t, own) => TacticSearch.Run(t, GetSize(t, isBrief, mayPass), own));
 
-        return [.. LockstepRunner.RunAll(targets, runner, (aim, own) => TacticSearch.Run(aim, GetSize(aim), own))];
-    }
+    private SearchSize GetSize(AttackTarget target, bool isBrief, bool mayPass = true) => isBrief
+        ? TacticBudget.GetBriefSize(target, _results[target.Cell].Paths)
+        : new TacticBudget(state).GetSize(target, _results[target.Cell].Paths, mayPass);
 
     private static DecisionEvidence Add(DecisionEvidence evidence, TacticOutcome outcome)
     {

@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Cases;
+
 namespace ScenarioGrid.Analysis.Tactics;
 
 /// <summary>The exploration of a tactic space on common paths: a design, followed by a pattern search.</summary>
@@ -17,40 +19,93 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
     /// </summary>
     private readonly HashSet<(int Dimension, string Choices)> _inert = [];
 
-    /// <summary>Returns every distinct tactic that was tried, in the order of evaluation.</summary>
-    public IReadOnlyList<TacticTrial> Explore()
+    /// <summary>Lets idle workers start the design, which depends on no result.</summary>
+    public static Guess? AnticipateDesign(AttackTarget target, SearchSize size, TrialRunner runner) =>
+        runner.Anticipate(Odds.Likely, ToRequests(target, size, ListDesign(target, size)));
+
+    /// <summary>Lets idle workers start the continuation of the design.</summary>
+    public static Guess? AnticipateContinuation(AttackTarget target, SearchSize size, TrialRunner runner) =>
+        runner.Anticipate(Odds.Possible, ToRequests(target, size, ListContinuation(target, size)));
+
+    /// <summary>Runs the design. Returns the number of trials at which the pattern search must end.</summary>
+    public int Survey()
     {
-        var space = target.Space;
-        var seed = unchecked(target.Campaign.Seed + target.SeedOffset);
-        var design = TacticDesign.Create(space, size.DesignPoints, seed);
-        Run([.. design, space.Written, space.Written with { IsGated = false }]);
+        Run(ListDesign(target, size));
         var limit = _trials.Count + size.Refinements;
         if (goals[0].FindBest(_trials) is null)
         {
             // Without a harmful tactic there is nothing to refine, so the design continues.
-            Run([.. TacticDesign.Create(space, size.DesignPoints + size.Refinements / 2, seed)]);
+            Run(ListContinuation(target, size));
         }
 
-        for (var step = FirstStep; step >= LastStep && _trials.Count < limit; step /= 2)
-        {
-            var centres = SelectGoals().Select(goal => (Goal: goal, Trial: goal.FindBest(_trials)))
-                .Where(centre => centre.Trial is not null)
-                .ToArray();
-            var polls = centres.Select(centre => GetMoves(centre.Trial!.Tactic, step)).ToArray();
-            var neighbours = Run([.. polls.SelectMany(moves => moves).Select(move => move.Tactic)]);
-            var combined = new List<Tactic>();
-            var first = 0;
-            foreach (var ((goal, centre), moves) in centres.Zip(polls))
-            {
-                var improved = Combine(goal, centre!, moves.Zip(neighbours.Skip(first)));
-                combined.AddRange([improved, .. ContinueToEnds(centre!.Tactic, improved)]);
-                first += moves.Count;
-            }
+        return limit;
+    }
 
-            Run(combined);
+    /// <summary>Runs the pattern search. Returns every distinct tactic tried, in the order of evaluation.</summary>
+    public IReadOnlyList<TacticTrial> Refine(int limit)
+    {
+        var step = FirstStep;
+        while (step >= LastStep && _trials.Count < limit)
+        {
+            // While the best tactics stay the same, the later polls are known.
+            var centres = FindCentres();
+            var later = ListPolls(centres, step / 2).Take(limit - _trials.Count);
+            using var guess = runner.Anticipate(Odds.Possible, ToRequests(target, size, later));
+            do
+            {
+                Poll(centres, step);
+                step /= 2;
+            }
+            while (step >= LastStep && _trials.Count < limit && FindCentres().SequenceEqual(centres));
         }
 
         return _trials;
+    }
+
+    private static IEnumerable<Tactic> ListDesign(AttackTarget target, SearchSize size) =>
+        ListPoints(target, size.DesignPoints).Append(target.Space.Written)
+            .Append(target.Space.Written with { IsGated = false });
+
+    private static IEnumerable<Tactic> ListContinuation(AttackTarget target, SearchSize size) =>
+        ListPoints(target, size.DesignPoints + size.Refinements / 2);
+
+    private static IEnumerable<Tactic> ListPoints(AttackTarget target, int count) =>
+        TacticDesign.Create(target.Space, count, unchecked(target.Campaign.Seed + target.SeedOffset));
+
+    private static IEnumerable<TrialRequest> ToRequests(AttackTarget aim, SearchSize size, IEnumerable<Tactic> all) =>
+        all.Select(tactic => new TrialRequest(aim, tactic, size.Paths, TrialStage.Search));
+
+    private List<Centre> FindCentres()
+    {
+        var centres = SelectGoals().Select(goal => goal.FindBest(_trials) is { } best ? new Centre(goal, best) : null);
+        return [.. centres.OfType<Centre>()];
+    }
+
+    private IEnumerable<Tactic> ListPolls(List<Centre> centres, double firstStep)
+    {
+        for (var step = firstStep; step >= LastStep; step /= 2)
+        {
+            foreach (var move in centres.SelectMany(centre => GetMoves(centre.Trial.Tactic, step)))
+            {
+                yield return move.Tactic;
+            }
+        }
+    }
+
+    private void Poll(List<Centre> centres, double step)
+    {
+        var polls = centres.ConvertAll(centre => GetMoves(centre.Trial.Tactic, step));
+        var neighbours = Run(polls.SelectMany(moves => moves, (_, move) => move.Tactic));
+        var combined = new List<Tactic>();
+        var first = 0;
+        foreach (var ((goal, centre), moves) in centres.Zip(polls))
+        {
+            var improved = Combine(goal, centre, moves.Zip(neighbours.Skip(first)));
+            combined.AddRange([improved, .. ContinueToEnds(centre.Tactic, improved)]);
+            first += moves.Count;
+        }
+
+        Run(combined);
     }
 
     /// <summary>
@@ -116,13 +171,15 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
         return $"{tactic.IsGated} {string.Join(' ', choices.Select(pair => (long)pair.First.GetValue(pair.Second)))}";
     }
 
-    private IReadOnlyList<TacticTrial?> Run(IReadOnlyList<Tactic> tactics)
+    private IReadOnlyList<TacticTrial?> Run(IEnumerable<Tactic> tactics)
     {
-        var requests = tactics.Select(tactic => new TrialRequest(target, tactic, size.Paths, TrialStage.Search));
-        var trials = runner.Run(requests);
+        var trials = runner.Run(ToRequests(target, size, tactics));
         _trials.AddRange([.. trials.OfType<TacticTrial>().Except(_trials)]);
         return trials;
     }
+
+    /// <summary>The best trial of a goal.</summary>
+    private sealed record Centre(TacticGoal Goal, TacticTrial Trial);
 
     /// <summary>A change of one dimension, or of the gate if the dimension is null.</summary>
     private sealed record Move(int? Dimension, Tactic Tactic);

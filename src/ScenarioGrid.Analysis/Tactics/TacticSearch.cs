@@ -31,12 +31,20 @@ internal static class TacticSearch
         }
 
         var runner = new TrialRunner(cases);
+        using var design = TacticExplorer.AnticipateDesign(target, size, runner);
+        using var continuation = TacticExplorer.AnticipateContinuation(target, size, runner);
         var withoutAttack = runner.RunWithoutAttack(target, size.Paths);
         target = AddUnrelatedBreaches(target, runner);
         var goals = TacticGoal.Create(withoutAttack);
-        var trials = new TacticExplorer(target, size, runner, goals).Explore();
+        var explorer = new TacticExplorer(target, size, runner, goals);
+        var limit = explorer.Survey();
+        continuation?.Withdraw();
+        var trials = explorer.Refine(limit);
         var confirmation = new TacticConfirmation(runner);
-        var screened = confirmation.Screen(SelectFinalists(target, trials, goals).Select(tactic => (target, tactic)));
+        var finalists = SelectFinalists(target, trials, goals).ToList();
+        var complete = finalists.Select(t => new TrialRequest(target, t, target.Paths, TrialStage.Confirmation));
+        using var allPaths = runner.Anticipate(Odds.Possible, complete);
+        var screened = confirmation.Screen(finalists.Select(tactic => (target, tactic)));
         var decided = confirmation.Decide(SelectThreats(screened));
         TacticTrial[] confirmed = [.. decided, .. screened.Where(s => !decided.Exists(d => d.Tactic == s.Tactic))];
         var best = FindBestResponse([.. decided, .. trials.Concat(screened).Where(trial => trial.HasError)]);

@@ -16,13 +16,14 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <param name="maxRounds">The number of configurations that searches may refute before the rest is undecided.</param>
 internal sealed class TacticStep(int maxRounds = TacticStep.DefaultMaxRounds) : IDecisionStep
 {
+    public const string StepName = "tactics";
     public const int DefaultMaxRounds = 8;
 
     /// <summary>The number of passing cells of a sweep of circumstances that must survive a challenge.</summary>
     private const int MaxCircumstances = 32;
 
     /// <inheritdoc/>
-    public string Name => "tactics";
+    public string Name => StepName;
 
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)
     {

@@ -53,6 +53,12 @@ internal sealed class TrialRunner(ICaseRunner runner)
         return [.. cases.Select(trial => trial is null ? null : _trials[trial.Key])];
     }
 
+    /// <summary>Lets idle workers start trials that may follow. Returns null if there are none.</summary>
+    public Guess? Anticipate(Odds odds, IEnumerable<TrialRequest> requests) => runner.CreateGuess()?.Start(
+        odds,
+        requests.Select(Prepare).OfType<PreparedTrial>().Where(trial => !_trials.ContainsKey(trial.Key))
+            .DistinctBy(trial => trial.Key).Select(trial => trial.Case));
+
     /// <summary>Returns the outcome on the paths of the search if the attack does not take place.</summary>
     public TacticTrial RunWithoutAttack(AttackTarget target, int paths) => RunWithoutAttack(
         target,

@@ -49,6 +49,12 @@ public static class CounterNames
     /// <summary>Assignments that give a task of a slow worker to a second worker as well.</summary>
     public const string Hedges = "hedges";
 
+    /// <summary>Assignments of cases that the decision has not asked for yet, to workers that would idle.</summary>
+    public const string Guesses = "guesses";
+
+    /// <summary>Those of them whose silo was lost. The campaign then makes no more.</summary>
+    public const string LostGuesses = "lostGuesses";
+
     /// <summary>Assignments revoked because their silo was dead, faulty or unreachable.</summary>
     public const string Lost = "lost";
 

@@ -42,6 +42,9 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
     }
 
     /// <inheritdoc/>
+    public virtual Guess? CreateGuess() => null;
+
+    /// <inheritdoc/>
     public virtual void BeginStep(string name)
     {
     }

@@ -14,6 +14,10 @@ public interface ICaseRunner
     /// <exception cref="QuarantinedCaseException">A case has crashed or stalled the workers of a cluster.</exception>
     IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests);
 
+    /// <summary>Returns a guess for the caller to start and dispose of, or null if workers are too few to idle.
+    /// </summary>
+    Guess? CreateGuess() => null;
+
     /// <summary>Receives the name of the step to which the following batches belong, such as "time step".</summary>
     void BeginStep(string name)
     {

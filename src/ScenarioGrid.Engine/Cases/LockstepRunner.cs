@@ -14,6 +14,7 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
     /// <summary>The workers from which any can be idle while one search waits for a small batch.</summary>
     private const int MinSpeculatingWorkers = 3;
 
+    private readonly ICaseRunner _inner;
     private readonly SemaphoreSlim _paused = new(0);
     private readonly SemaphoreSlim _resumed = new(0);
 
@@ -25,10 +26,10 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
     /// <summary>The exception with which the batch of the search has ended, or null.</summary>
     private ExceptionDispatchInfo? _batchFailure;
 
-    private LockstepRunner(int workers) => Workers = workers;
+    private LockstepRunner(ICaseRunner inner) => _inner = inner;
 
     /// <inheritdoc/>
-    public int Workers { get; }
+    public int Workers => _inner.Workers;
 
     /// <summary>Runs a search for each item, and returns the outcomes in the order of the items.</summary>
     public static List<TOutcome> RunAll<TItem, TOutcome>(
@@ -70,6 +71,9 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
         return _results ?? throw new OperationCanceledException();
     }
 
+    /// <inheritdoc/>
+    public Guess? CreateGuess() => _inner.CreateGuess();
+
     /// <summary>Cancels the search if it is still waiting.</summary>
     public void Dispose()
     {
@@ -100,7 +104,7 @@ public sealed class LockstepRunner : ICaseRunner, IDisposable
             while (searches.Count < items.Count && (searches.Count == 0 || !EndsOthers(searches.Count - 1)))
             {
                 var index = searches.Count;
-                var own = new LockstepRunner(runner.Workers);
+                var own = new LockstepRunner(runner);
                 searches.Add(own);
                 own.Start(() => outcomes[index] = search(items[index], own));
             }

@@ -7,6 +7,9 @@ public sealed class WorkRate
     private double _seconds;
     private long _pathTicks;
 
+    /// <summary>The time that all tasks have taken.</summary>
+    public double Seconds => Volatile.Read(ref _seconds);
+
     /// <summary>The mean time that one worker needs for one tick of one path, or 0 before any measurement.</summary>
     public double SecondsPerPathTick
     {

@@ -34,4 +34,9 @@ internal sealed record Assignment(
     /// </summary>
     [Id(7)]
     public bool MayBeDivided { get; init; }
+
+    /// <summary>True if the case was not needed yet when it was granted, so that only an idle worker starts it.
+    /// </summary>
+    [Id(10)]
+    public bool IsGuess { get; init; }
 }

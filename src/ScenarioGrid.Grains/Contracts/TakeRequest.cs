@@ -38,4 +38,8 @@ internal sealed record TakeRequest(
     /// <summary>True if the silo must get no suspect, because it may be running one of any campaign.</summary>
     [Id(9)]
     public bool RefusesSuspects { get; init; }
+
+    /// <summary>The workers that no other campaign wants. Guesses may fill those that have no assignment.</summary>
+    [Id(10)]
+    public int SpareWorkers { get; init; }
 }

@@ -14,4 +14,8 @@ internal sealed record TakeResponse(
 {
     /// <summary>The response that grants and withdraws nothing.</summary>
     public static TakeResponse Empty { get; } = new([], [], Ready: 0);
+
+    /// <summary>The ids of the silo's assignments that are still guesses, and so give way to other campaigns.</summary>
+    [Id(4)]
+    public long[] Guesses { get; init; } = [];
 }

@@ -22,6 +22,9 @@ internal sealed class ActiveAssignment(Assignment granted, SiloSession holder, O
     /// </summary>
     public bool IsSaved { get; set; }
 
+    /// <summary>True if the case was granted as a guess, and is still not needed.</summary>
+    public bool IsGuess => granted.IsGuess && !shard.HasWork;
+
     /// <summary>True if a silo has died before while it held one of these tasks.</summary>
     public bool HasSeenDeath => Failures.Any(failures => failures.Deaths > 0);
 

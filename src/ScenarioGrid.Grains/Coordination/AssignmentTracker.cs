@@ -102,8 +102,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
         silo.MarkSeen();
         foreach (var id in silo.Assignments.Keys.Except(request.Held.Select(held => held.Id)).ToList())
         {
-            MustSave |= silo.Assignments[id].IsSaved;
-            Remove(silo.Assignments[id]);
+            Withdraw(silo.Assignments[id]);
         }
     }
 
@@ -126,6 +125,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
                 IsVerification = shard.Record.Done.Contains(indices[0]),
                 IsTakeover = offer.IsTakeover,
                 IsSuspect = offer.IsSuspect,
+                IsGuess = shard.IsGuess,
                 MayBeDivided = isNewCell && dividesCells && indices.Length == 1,
             };
             var active = Add(silo, assignment);
@@ -141,6 +141,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
 
         var hedges = offers.Count(offer => offer.Overdue is not null);
         writer.Count(CounterNames.Assignments, offers.Count);
+        writer.Count(CounterNames.Guesses, offers.Count(offer => offer.Shard.IsGuess));
         writer.Count(CounterNames.Hedges, hedges);
         GridMeter.Hedges.Add(hedges);
         if (hedges > 0)
@@ -176,6 +177,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
             else if (outcome.Failure is null)
             {
                 ledger.Commit(name, outcome);
+                shard.Cost = (outcome.Seconds, outcome.Result.Length);
 
                 // The deadline of a case that must be simulated cannot come from those that were only looked up.
                 if (!shard.IsCase || outcome is not { PathTicks: 0, Contributors: not null })
@@ -222,7 +224,15 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
 
         lost.ForEach(Remove);
         writer.Count(CounterNames.Lost, lost.Count);
+        writer.Count(CounterNames.LostGuesses, lost.Count(active => active.IsGuess));
         DropFinishedTasks(ledger.ChangedShards);
+    }
+
+    /// <summary>Frees the tasks of an assignment. Its silo stops working on it after the next response.</summary>
+    public void Withdraw(ActiveAssignment active)
+    {
+        MustSave |= active.IsSaved;
+        Remove(active);
     }
 
     /// <summary>Restarts all deadlines, after a time in which the coordinator itself could not respond.</summary>
@@ -301,8 +311,7 @@ internal sealed class AssignmentTracker(ResultLedger ledger, FencedWriter writer
         ledger.Division.AddCell(cell);
         if (active is not null)
         {
-            MustSave |= active.IsSaved;
-            Remove(active);
+            Withdraw(active);
         }
     }
 

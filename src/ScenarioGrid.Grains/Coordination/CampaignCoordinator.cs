@@ -54,6 +54,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
     private ResultLedger _ledger = null!;
     private AssignmentTracker _tracker = null!;
     private TaskSelector _selector = null!;
+    private GuessQueue _guesses = null!;
     private CaseQueue _cases = null!;
     private DividedCells _divided = null!;
     private CampaignLifecycle _lifecycle = null!;
@@ -171,7 +172,8 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         };
         _tracker = new AssignmentTracker(_ledger, _writer, services);
         _selector = new TaskSelector(_ledger, _tracker, _writer.Campaign, services);
-        _cases = new CaseQueue(_ledger, _wake);
+        _guesses = new GuessQueue(_ledger, _tracker, _writer, services.Time);
+        _cases = new CaseQueue(_ledger, _guesses, _wake);
         _divided = new DividedCells(_ledger, _writer, _cases, services, _wake);
         _lifecycle = new CampaignLifecycle(_ledger, _writer, _cases, services, _wake, stop);
         await _ledger.RefreshFaultySilosAsync();
@@ -273,6 +275,7 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
         _checkedAt = isCheckDue ? services.Time.GetTimestamp() : _checkedAt;
         _tracker.ReclaimLostTasks();
         _selector.WaiveVerification();
+        _guesses.GiveWay();
     }
 
     private async Task AdvanceDivisionAsync(CancellationToken stop)
@@ -299,14 +302,21 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
 
         var offers = _selector.FindOffers(silo, mayHedge: isCheckDue || !mayWait)
             .Take(request.FreeWorkers + silo.Workers).ToList();
-        if (offers.Count == 0 && mayWait)
+        var needed = offers.Take(request.FreeWorkers).ToList();
+        var idle = offers.Count > needed.Count ? 0 : request.SpareWorkers - silo.Assignments.Count - needed.Count;
+        var guesses = _guesses.FindOffers(silo, idle);
+        var withdrawn = Array.FindAll(request.Held, held => !silo.Assignments.ContainsKey(held.Id));
+        if (offers.Count + guesses.Count == 0 && mayWait && !withdrawn.Any(held => held.IsGuess))
         {
             return null;
         }
 
-        long[] withdrawn = [.. request.Held.Select(held => held.Id).Where(id => !silo.Assignments.ContainsKey(id))];
-        var granted = _tracker.Grant(silo, TaskOffer.FitIntoResponse(offers.Take(request.FreeWorkers)));
-        return new TakeResponse(granted, withdrawn, offers.Count - granted.Length);
+        var granted = _tracker.Grant(silo, TaskOffer.FitIntoResponse(needed.Concat(guesses)));
+        var ready = offers.Count - granted.Count(assignment => !assignment.IsGuess);
+        return new TakeResponse(granted, Array.ConvertAll(withdrawn, held => held.Id), ready)
+        {
+            Guesses = [.. silo.Assignments.Values.Where(active => active.IsGuess).Select(active => active.Granted.Id)],
+        };
     }
 
     private void Post<T>(List<T> calls, T call)

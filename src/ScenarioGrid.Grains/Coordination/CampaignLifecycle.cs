@@ -175,7 +175,7 @@ internal sealed class CampaignLifecycle(
     private async Task DropUnusedCasesAsync()
     {
         void Drop(OpenShard shard) => shard.Record.Reopen(
-            shard.Case is null || shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : [],
+            shard.Case is not { Guess: null } || shard.Record.Verification.DependsOn(ledger.FaultySilos, 0) ? [0] : [],
             ledger.IsVerified);
 
         var stored = await writer.RetryAsync(new ShardReader(services.Store, Campaign).ListCasesAsync);

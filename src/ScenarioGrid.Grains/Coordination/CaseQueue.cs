@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.Coordination;
 
 /// <summary>The cases that divided cells and the decision have asked for, until their results are stored.</summary>
 /// <remarks>Any thread may use the members of <see cref="ICaseQueue"/>. The others belong to the coordinator.</remarks>
-internal sealed class CaseQueue(ResultLedger ledger, WakeSignal wake) : ICaseQueue
+internal sealed class CaseQueue(ResultLedger ledger, GuessQueue guesses, WakeSignal wake) : ICaseQueue
 {
     private readonly ConcurrentQueue<CaseTask[]> _requested = new();
     private readonly List<(CaseTask Task, OpenShard Shard)> _awaited = [];
@@ -34,7 +34,14 @@ internal sealed class CaseQueue(ResultLedger ledger, WakeSignal wake) : ICaseQue
             await ledger.OpenAsync(cases.Select(task => task.Key));
             foreach (var task in cases)
             {
-                _awaited.Add((task, await ledger.OpenCaseAsync(task)));
+                if (task.Guess is null)
+                {
+                    _awaited.Add((task, await ledger.OpenCaseAsync(task)));
+                }
+                else
+                {
+                    await guesses.AddAsync(task);
+                }
             }
         }
     }
@@ -51,6 +58,7 @@ internal sealed class CaseQueue(ResultLedger ledger, WakeSignal wake) : ICaseQue
         }
 
         _awaited.RemoveAll(entry => TryComplete(entry.Task, entry.Shard));
+        guesses.Deliver();
     }
 
     private static bool TryComplete(CaseTask task, OpenShard shard)

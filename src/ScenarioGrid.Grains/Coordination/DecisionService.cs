@@ -52,6 +52,7 @@ internal sealed class DecisionService(
         CampaignRecord campaign, SweepDecision decision, ICaseQueue cases, CancellationToken stop)
     {
         ICaseRunner runner = await CreateRunnerAsync(campaign, cases, stop);
+        decision.ExpectsMap = await NeedsMapAsync(campaign);
         var reader = new ShardReader(store, campaign);
         (long Number, CellResult?[] Results) shard = (-1, []);
         CellResult ReadSwept(long cell)
@@ -74,8 +75,7 @@ internal sealed class DecisionService(
     public async Task<byte[]?> DrawMapAsync(
         CampaignRecord campaign, DecisionState state, string resultHash, ICaseQueue cases, CancellationToken stop)
     {
-        var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
-        if (!await plans.WantsMapAsync(campaign) || !StressMapper.IsDefaultFor(plan.Campaign))
+        if (!await NeedsMapAsync(campaign))
         {
             return null;
         }
@@ -95,6 +95,9 @@ internal sealed class DecisionService(
 
     private static Task<T> RunOnOwnThreadAsync<T>(Func<T> work, CancellationToken stop) =>
         Task.Factory.StartNew(work, stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    private async Task<bool> NeedsMapAsync(CampaignRecord campaign) => await plans.WantsMapAsync(campaign)
+        && StressMapper.IsDefaultFor((await plans.GetAsync(campaign.Id, campaign.ContentHash)).Campaign);
 
     private async Task<QueueRunner> CreateRunnerAsync(CampaignRecord campaign, ICaseQueue cases, CancellationToken stop)
     {

@@ -69,6 +69,12 @@ internal sealed record CaseTask(string Request, int Paths, string Step)
     /// <summary>Is cancelled when the result is no longer needed.</summary>
     public CancellationToken Abandoned { get; init; }
 
+    /// <summary>The guess that asks for the case, or null if it is needed.</summary>
+    public Guess? Guess { get; init; }
+
+    /// <summary>The estimated path-ticks, by which the work on guesses is bounded.</summary>
+    public double PathTicks { get; init; }
+
     /// <summary>The silo that has supplied the result, or null if two silos have agreed on it.</summary>
     public string? Author { get; set; }
 

@@ -24,11 +24,20 @@ internal sealed class OpenShard(long number, ShardRecord record)
     /// <summary>The case, or null for cells and for a case that this coordinator has not asked for yet.</summary>
     public CaseTask? Case { get; set; }
 
+    /// <summary>True if only a guess has asked for the case. It is then neither waited for nor verified.</summary>
+    public bool IsGuess => Case is { Guess: not null };
+
+    /// <summary>True while a guess that has asked for the case keeps it in memory.</summary>
+    public bool IsPinned { get; set; }
+
+    /// <summary>The time that a worker took for the case and the size of its result, or zeros.</summary>
+    public (double Seconds, int Bytes) Cost { get; set; }
+
     /// <summary>The result of the case, once it was computed or read.</summary>
     public CellResult? CaseResult { get; set; }
 
     /// <summary>True if the campaign waits for a task of this shard or for its verification.</summary>
-    public bool HasWork => !record.IsComplete && (!IsCase || Case is not null);
+    public bool HasWork => !record.IsComplete && (!IsCase || Case is { Guess: null });
 
     /// <summary>The assignments that include unfinished tasks of this shard, oldest first.</summary>
     public List<ActiveAssignment> Assignments { get; } = [];

@@ -8,9 +8,15 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <summary>A runner whose tasks go to a coordinator's queue. It blocks its thread while it waits.</summary>
 internal sealed class QueueRunner : DividingRunner
 {
+    /// <summary>The number of workers from which a decision leaves enough of them idle to repay guesses.</summary>
+    private const int MinGuessingWorkers = 8;
+
     private readonly ConcurrentDictionary<string, bool> _authors = new();
     private readonly ICaseQueue _queue;
     private readonly CancellationToken _stop;
+
+    /// <summary>The step of a guess, which the status does not show.</summary>
+    private string? _guessedStep;
 
     public QueueRunner(Campaign campaign, ICaseQueue queue, CancellationToken stop)
         : base(campaign)
@@ -28,7 +34,26 @@ internal sealed class QueueRunner : DividingRunner
 
     public override int Workers => (int)Math.Ceiling(Share * _queue.Workers);
 
-    public override void BeginStep(string name) => _queue.Step = name;
+    /// <summary>The guess to which the cases belong, or null if they are needed.</summary>
+    private Guess? Guess { get; init; }
+
+    public override void BeginStep(string name)
+    {
+        if (Guess is null)
+        {
+            _queue.Step = name;
+        }
+        else
+        {
+            _guessedStep = name;
+        }
+    }
+
+    public override Guess? CreateGuess()
+    {
+        QueueRunner Create(Guess guess) => new(Campaign, _queue, guess.Withdrawn) { Policy = Policy, Guess = guess };
+        return _queue.Workers < MinGuessingWorkers ? null : new Guess(Guess, Create, _stop);
+    }
 
     protected override int KeepDivision(CaseRequest request, int rangePaths) =>
         _queue.KeepDivision(request.ToJson(), rangePaths);
@@ -70,7 +95,15 @@ internal sealed class QueueRunner : DividingRunner
 
     private CaseTask[] Enqueue(IReadOnlyList<CaseRequest> requests, CancellationToken abandoned)
     {
-        CaseTask[] tasks = [.. requests.Select(request => CaseTask.Create(request, _queue.Step, abandoned))];
+        CaseTask Create(CaseRequest request)
+        {
+            var task = CaseTask.Create(request, _guessedStep ?? _queue.Step, abandoned);
+            var pathTicks = (task.Paths + DivisionPolicy.OverheadPaths) * (double)Campaign.Ticks;
+            return task with { Guess = Guess, PathTicks = pathTicks };
+        }
+
+        abandoned.ThrowIfCancellationRequested();
+        CaseTask[] tasks = [.. requests.Select(Create)];
         _queue.Enqueue(tasks);
         return tasks;
     }

@@ -149,6 +149,18 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         return shard;
     }
 
+    /// <summary>Adds a guess to a case that is open. It changes nothing for a case that is needed.</summary>
+    public async Task AddGuessAsync(CaseTask task)
+    {
+        var shard = _open[task.Key];
+        shard.Case ??= new CaseTask(task.Request, task.Paths, task.Step) { IsRange = task.IsRange, Guess = task.Guess };
+        _cases[task.Key] = shard.Case;
+        if (shard.Record.Done.Count > 0)
+        {
+            shard.CaseResult ??= (await writer.RetryAsync(() => _reader.ReadResultsAsync(task.Key)))[0];
+        }
+    }
+
     /// <summary>Stops waiting for a case. It is not assigned again.</summary>
     public void AbandonCase(OpenShard shard)
     {
@@ -302,7 +314,7 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
             var shard = _open.GetAt(position).Value;
             var isNeeded = (shard.HasWork && shard.Number < _nextShard) || _unwritten.ContainsKey(shard)
                 || _firstCells.Exists(cell => cell / Shard.Capacity == shard.Number);
-            if (!isNeeded && shard is { Assignments.Count: 0, Failures.Count: 0 })
+            if (!isNeeded && shard is { Assignments.Count: 0, Failures.Count: 0, IsPinned: false })
             {
                 _open.RemoveAt(position);
             }

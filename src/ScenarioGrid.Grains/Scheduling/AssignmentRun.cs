@@ -29,6 +29,9 @@ internal sealed class AssignmentRun(
     /// <summary>True if the worker should stop after its current time slice.</summary>
     public bool IsWithdrawn { get; set; }
 
+    /// <summary>The campaign's share of the workers while the case is a guess, and otherwise null.</summary>
+    public WorkerPool.Share? GuessingShare { get; set; }
+
     /// <summary>The time after which the remaining cells are handed back, because they were underestimated.</summary>
     public required TimeSpan MaxDuration { get; init; }
 
@@ -39,6 +42,9 @@ internal sealed class AssignmentRun(
     public long UnreportedPathTicks { get; private set; }
 
     private bool IsDone => _finished == Assignment.Cells.Length;
+
+    private bool MustGiveWay =>
+        GuessingShare is { } share && (services.Silo.IsDraining || services.Pool.IsContested(share));
 
     private long Cell => Assignment.Cells[Math.Min(_finished, Assignment.Cells.Length - 1)];
 
@@ -102,7 +108,7 @@ internal sealed class AssignmentRun(
             AddOutcomes(report);
             services.Silo.ReportProgress(_number, Activity, report.Results.Length, report.PathTicks);
             var endsAfterCell = services.Silo.IsDraining || services.Time.GetElapsedTime(start) > MaxDuration;
-            if (!IsDone && (IsWithdrawn || (endsAfterCell && report.Results.Length > 0)))
+            if (!IsDone && (IsWithdrawn || MustGiveWay || (endsAfterCell && report.Results.Length > 0)))
             {
                 await scenario.End();
                 return;

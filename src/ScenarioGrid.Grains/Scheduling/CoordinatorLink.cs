@@ -18,6 +18,9 @@ internal sealed class CoordinatorLink : IDisposable
 
     /// <summary>The longest time between requests while no worker is free.</summary>
     private static readonly TimeSpan MaxRequestInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>The same while guesses occupy workers, which the coordinator may want for needed tasks.</summary>
+    private static readonly TimeSpan MaxGuessingInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The time without a response after which a warning is logged.</summary>
@@ -59,6 +62,10 @@ internal sealed class CoordinatorLink : IDisposable
 
     private double AssignmentSeconds =>
         Math.Clamp(ResponsesPerAssignment * (_responseTimes.Mean ?? 0), MinAssignmentSeconds, MaxAssignmentSeconds);
+
+    /// <remarks>Results that cannot be reported must not accumulate.</remarks>
+    private bool TakesTasks =>
+        _services.Silo is { IsDraining: false, Fence.IsFenced: false } silo && _held.Count <= 3 * silo.Workers;
 
     /// <summary>Works until the campaign ends, the silo has drained or the link is disposed.</summary>
     public async Task RunAsync()
@@ -110,13 +117,12 @@ internal sealed class CoordinatorLink : IDisposable
                 _held.Remove(id);
             }
 
-            // Results that cannot be reported must not accumulate.
-            var silo = _services.Silo;
-            var takesTasks = !silo.IsDraining && !silo.Fence.IsFenced && _held.Count <= 3 * silo.Workers;
-            _services.Pool.SetDemand(_share, takesTasks ? _ready : 0);
+            _services.Pool.SetDemand(_share, TakesTasks ? _ready : 0);
             var workers = _services.Pool.Claim(_share);
-            var remaining = MaxRequestInterval - _services.Time.GetElapsedTime(start);
-            var mustCall = silo.IsDraining ? _held.Count == 0 || _mustHandBack : _ready == 0;
+            var isGuessing = _held.Values.Any(held => held.Run is { GuessingShare: not null, IsWithdrawn: false });
+            var interval = isGuessing ? MaxGuessingInterval : MaxRequestInterval;
+            var remaining = interval - _services.Time.GetElapsedTime(start);
+            var mustCall = _services.Silo.IsDraining ? _held.Count == 0 || _mustHandBack : _ready == 0;
             if (workers > 0 || mustCall || remaining <= TimeSpan.Zero || _closed.IsCancellationRequested)
             {
                 return workers;
@@ -130,7 +136,9 @@ internal sealed class CoordinatorLink : IDisposable
     private async Task<bool> TakeAsync(int workers)
     {
         var silo = _services.Silo;
-        Assignment[] held = _mustHandBack ? [] : [.. _held.Values.Select(entry => entry.Run.Assignment)];
+        var byIsStopping = _held.Values.Select(entry => entry.Run)
+            .ToLookup(run => run is { IsWithdrawn: true, Assignment.IsGuess: true }, run => run.Assignment);
+        Assignment[] held = _mustHandBack ? [] : [.. byIsStopping[false]];
 
         // Any request that can be granted a task holds the permit, so two coordinators cannot both grant a suspect.
         var permit = _services.SuspectPermit;
@@ -142,6 +150,7 @@ internal sealed class CoordinatorLink : IDisposable
             RefusesSuspects = workers > 0 ? !hasPermit : permit.IsTaken,
             UnfinishedPathTicks = _held.Values.Sum(entry => entry.Run.UnreportedPathTicks),
             AssignmentSeconds = AssignmentSeconds,
+            SpareWorkers = TakesTasks ? _services.Pool.CountSpare(_share) - byIsStopping[true].Count() : 0,
 
             // A request waits only without workers, which other campaigns can use in the meantime.
             WaitsForTasks = _ready == 0 && !silo.IsDraining,
@@ -155,7 +164,7 @@ internal sealed class CoordinatorLink : IDisposable
 
         _ready = response?.Ready ?? 0;
         _services.Pool.SetDemand(_share, _ready);
-        _services.Pool.ReleaseUnused(_share, workers - assignments.Length);
+        _services.Pool.ReleaseUnused(_share, workers - assignments.Count(assignment => !assignment.IsGuess));
         if (response is null)
         {
             await _services.PauseAsync(RetryDelay, _closed);
@@ -163,16 +172,24 @@ internal sealed class CoordinatorLink : IDisposable
         }
 
         Withdraw(response.Withdrawn);
-        foreach (var assignment in assignments)
+        Start(response, TimeSpan.FromSeconds(4 * request.AssignmentSeconds));
+        return !response.HasEnded && request is not { Workers: 0, Held: [] };
+    }
+
+    private void Start(TakeResponse response, TimeSpan maxDuration)
+    {
+        // A guess that finds no idle worker is not held, so the next request frees it.
+        foreach (var assignment in response.Assignments.Where(a => !a.IsGuess || _services.Pool.TryClaimIdle(_share)))
         {
-            var run = new AssignmentRun(_campaign, assignment, _outbox, _services)
-            {
-                MaxDuration = TimeSpan.FromSeconds(4 * request.AssignmentSeconds),
-            };
+            var run = new AssignmentRun(_campaign, assignment, _outbox, _services) { MaxDuration = maxDuration };
             _held[assignment.Id] = (run, RunAsync(run));
         }
 
-        return !response.HasEnded && request is not { Workers: 0, Held: [] };
+        var guesses = response.Guesses.ToHashSet();
+        foreach (var (id, (run, _)) in _held)
+        {
+            run.GuessingShare = guesses.Contains(id) ? _share : null;
+        }
     }
 
     private async Task<TakeResponse?> TryCallAsync(TakeRequest request)

@@ -67,6 +67,38 @@ internal sealed class WorkerPool(int workers, long workerBytes)
         }
     }
 
+    /// <summary>Returns the number of workers that no other campaign uses or waits for.</summary>
+    public int CountSpare(Share share)
+    {
+        lock (_lock)
+        {
+            return Math.Max(0, workers - _shares.Where(other => other != share).Sum(o => o.Running + o.Demand));
+        }
+    }
+
+    /// <summary>Takes a worker for a guess, if one is idle. The caller must release it.</summary>
+    public bool TryClaimIdle(Share share)
+    {
+        lock (_lock)
+        {
+            var isIdle = _shares.Sum(other => other.Tasks) < workers;
+            share.Running += isIdle ? 1 : 0;
+            return isIdle;
+        }
+    }
+
+    /// <summary>Returns true if a campaign shares the silo, and a task waits for a worker or shares one.</summary>
+    /// <remarks>Its guesses must then stop. If it is alone, its coordinator knows whether another silo is idle.
+    /// </remarks>
+    public bool IsContested(Share share)
+    {
+        lock (_lock)
+        {
+            return _shares.Exists(other => other != share && other.Demand + other.Running > 0)
+                && _shares.Sum(other => other.Demand + other.Running) > workers;
+        }
+    }
+
     /// <summary>Returns claimed workers for which there was no task.</summary>
     public void ReleaseUnused(Share share, int count)
     {

@@ -17,7 +17,7 @@ internal sealed class SteppedCoordinator
         Ledger = new ResultLedger(writer, services.Store, services.Log);
         Tracker = new AssignmentTracker(Ledger, writer, services);
         var wake = new WakeSignal(services.Time);
-        Cases = new CaseQueue(Ledger, wake);
+        Cases = new CaseQueue(Ledger, new GuessQueue(Ledger, Tracker, writer, services.Time), wake);
         Lifecycle = new CampaignLifecycle(Ledger, writer, Cases, services, wake, CancellationToken.None);
         _selector = new TaskSelector(Ledger, Tracker, writer.Campaign, services);
     }

@@ -18,7 +18,7 @@ namespace ScenarioGrid.Grains.Tests.Division;
 [Trait("Length", "Long")]
 public sealed class ClusterDivisionTests
 {
-    private const string Lender = """
+    internal const string Lender = """
         version: 1
         campaign: lender
         paths: 128

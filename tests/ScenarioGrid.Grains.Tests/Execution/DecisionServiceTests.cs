@@ -12,7 +12,7 @@ namespace ScenarioGrid.Grains.Tests.Execution;
 public sealed class DecisionServiceTests
 {
     /// <summary>The push in the file is too small to pay, so the sweep alone passes. A larger one pays.</summary>
-    private const string Campaign = """
+    internal const string Campaign = """
         version: 1
         campaign: push
         seed: 7

@@ -41,6 +41,8 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
 
     private int? Case => _reference.Case is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : null;
 
+    private bool IsWrongGuess => Case >= SimulatedDecision.FirstWrongGuess;
+
     public async Task Begin(PlanReference reference, Assignment assignment)
     {
         try
@@ -82,6 +84,7 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
             {
                 // A new cell takes between 0.2 and 1.8 times the mean duration.
                 _secondsLeft = Options.CellSeconds * (0.2 + 1.6 * loop.Random.NextDouble());
+                _secondsLeft *= IsWrongGuess ? Options.WrongGuessLength : 1;
                 simulation.Durations.Add(_secondsLeft);
             }
 
@@ -126,7 +129,8 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
             throw new GridException(GridErrorCode.Internal, "the engine fails on every cell on this silo", cell);
         }
 
-        switch (Case is null ? SimulatedCells.GetBehaviour(_plan.Campaign.Seed, cell, Options) : CellBehaviour.Succeeds)
+        var ofCase = IsWrongGuess ? Options.WrongGuessBehaviour : CellBehaviour.Succeeds;
+        switch (Case is null ? SimulatedCells.GetBehaviour(_plan.Campaign.Seed, cell, Options) : ofCase)
         {
             case CellBehaviour.Throws:
                 throw new GridException(GridErrorCode.Internal, "the engine failed", cell);

@@ -1,4 +1,5 @@
 using ScenarioGrid.Client.Contracts;
+using ScenarioGrid.Engine.Cases;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
@@ -43,6 +44,18 @@ public sealed record SimulationOptions
 
     /// <summary>Number of cases that the decision of each campaign needs.</summary>
     public int Cases { get; init; }
+
+    /// <summary>The odds with which a decision guesses its later cases, or null if it does not.</summary>
+    public Odds? Guesses { get; init; }
+
+    /// <summary>Number of cases that a decision guesses first, and never needs.</summary>
+    public int WrongGuesses { get; init; }
+
+    /// <summary>The duration of those cases, as a multiple of that of the others.</summary>
+    public double WrongGuessLength { get; init; } = 1;
+
+    /// <summary>The behaviour of those cases.</summary>
+    public CellBehaviour WrongGuessBehaviour { get; init; }
 
     /// <summary>The length of the request of each case, in bytes.</summary>
     public int RequestBytes { get; init; }
@@ -107,6 +120,8 @@ public sealed record SimulationOptions
             VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
             Cases = hasDecision ? 120 : 0,
             CurrentCell = new int?[] { null, 0, 1 }[random.Next(3)],
+            Guesses = new Odds?[] { null, Odds.Possible, Odds.Likely }[random.Next(3)],
+            WrongGuesses = random.Next(20),
         };
     }
 }
