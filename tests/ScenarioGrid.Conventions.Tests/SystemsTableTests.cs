@@ -6,7 +6,7 @@ namespace ScenarioGrid.Conventions.Tests;
 
 /// <summary>
 /// Every kind and example that docs/systems.md names exists. That page lists the thirty topics of DeFi risk that the
-/// product covers, and calls them systems.
+/// product covers.
 /// </summary>
 [Trait("Covers", "EveryKind")]
 public partial class SystemsTableTests

@@ -1,17 +1,18 @@
 // Follows documentation pages as a reader would, each in an empty folder, with the scenariogrid on the PATH.
 // CONTRIBUTING.md describes the code blocks that it understands.
 //
-// Usage: node tests/docs/run-page.mjs [--verbose] [--replace OLD=NEW] PAGE...
+// Usage: node tests/docs/run-page.mjs [--verbose] [--replace OLD=NEW] (--all | PAGE...)
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { listFollowedPages } from './pages.mjs';
 
 const timeoutMilliseconds = 10 * 60 * 1000;
-const { values: options, positionals: pages } = parseArgs({
+const { values: options, positionals } = parseArgs({
   allowPositionals: true,
-  options: { verbose: { type: 'boolean' }, replace: { type: 'string' } },
+  options: { all: { type: 'boolean' }, verbose: { type: 'boolean' }, replace: { type: 'string' } },
 });
 
 /** Returns the fenced blocks of a page. Each line has its text and its location. */
@@ -103,7 +104,8 @@ function runPage(page, folder) {
   if (session.commandsRun === 0) throw new Error(`${page}: no command was found. Put commands in a console block.`);
 }
 
-if (pages.length === 0) throw new Error('Name at least one page.');
+const pages = options.all ? listFollowedPages() : positionals;
+if (pages.length === 0) throw new Error('Name at least one page, or give --all.');
 for (const page of pages) {
   const folder = mkdtempSync(join(tmpdir(), 'scenariogrid-page-'));
   const start = Date.now();
@@ -114,6 +116,8 @@ for (const page of pages) {
     console.error(`FAIL ${error.message}`);
     process.exitCode = 1;
   } finally {
+    // A page that fails halfway must not leave its cluster running.
+    if (existsSync(join(folder, '.scenariogrid'))) spawnSync('scenariogrid', ['cluster', 'down'], { cwd: folder });
     rmSync(folder, { recursive: true, force: true });
   }
 }

@@ -1,4 +1,5 @@
-// Tests that run-page.mjs rejects wrong pages. Node.js stands in for scenariogrid.
+// Tests that run-page.mjs rejects wrong pages, and that no page with commands is left out.
+// Node.js stands in for scenariogrid.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -6,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { listFollowedPages, selectPages } from './pages.mjs';
 
 const runner = fileURLToPath(new URL('run-page.mjs', import.meta.url));
 const block = (info, ...lines) => ['```' + info, ...lines, '```', ''].join('\n');
@@ -38,3 +40,27 @@ for (const [name, errorLocation, page] of cases) {
     if (errorLocation) assert.ok(stderr.startsWith(`FAIL ${errorLocation}`), stderr);
   });
 }
+
+const manual = new Map([
+  ['guide.md', commands('scenariogrid version')],
+  ['docker.md', block('sh', 'docker compose up')],
+  ['concepts.md', block('yaml', 'version: 1')],
+]);
+
+test('A page with a console block is followed unless it is exempt', () => {
+  assert.deepEqual(selectPages(manual, '# Comment\ndocker.md: It needs Docker.\n'), ['guide.md']);
+  assert.deepEqual(selectPages(manual, 'docker.md: It needs Docker.\nguide.md: It takes a day.'), []);
+});
+
+test('A page with other commands needs an exemption', () => {
+  assert.throws(() => selectPages(manual, ''), /docker\.md: its commands are not followed/);
+});
+
+test('An exemption needs a reason and a page with commands', () => {
+  assert.throws(() => selectPages(manual, 'docker.md:'), /PAGE: REASON/);
+  assert.throws(() => selectPages(manual, 'docker.md: It needs Docker.\nconcepts.md: It is old.'), /concepts\.md/);
+});
+
+test('Every page of the repository with commands is followed or exempt', () => {
+  assert.ok(listFollowedPages().some(page => page.endsWith('tutorial.md')));
+});

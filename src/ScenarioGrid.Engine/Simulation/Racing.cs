@@ -3,7 +3,8 @@ using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Simulation;
 
-/// <summary>The rules by which the sweep stops configurations that clearly fail. See docs/method/racing.md.</summary>
+/// <summary>The rules by which the sweep stops configurations that clearly fail.</summary>
+/// <remarks>See "Racing" in docs/method/decision-rule.md.</remarks>
 /// <remarks>
 /// Racing only ever ends the evaluation of a cell with a failure. A cell that is not stopped has exactly the result
 /// that an exhaustive run gives it.

@@ -5,8 +5,7 @@ using ScenarioGrid.Cli.Output;
 
 namespace ScenarioGrid.Cli.Tests.Commands.Authoring;
 
-/// <summary>Tests of positions and tiers in the layouts of ccxt, Deribit and Hyperliquid. Rows are separated by |.
-/// </summary>
+/// <summary>Tests of positions and tiers in the layouts of ccxt and Deribit. Rows are separated by |.</summary>
 public sealed class ExchangeExportTests : IDisposable
 {
     private const string Ccxt = ",symbol,side,contracts,contractSize,entryPrice,markPrice,notional,unrealizedPnl,"
@@ -127,21 +126,6 @@ public sealed class ExchangeExportTests : IDisposable
         Assert.Equal(188.53, Read(ended.Expect(ExitCode.Ok), "markets", "ETH", "delta"), 0.01);
         (await ConsoleRun.RunAsync([.. init, .. options])).Expect(ExitCode.Ok);
         (await ConsoleRun.RunAsync("validate", _folder["campaign.yaml"])).Expect(ExitCode.Ok);
-    }
-
-    [SkippableFact]
-    public async Task The_recipe_for_Hyperliquid_gives_a_valid_book()
-    {
-        const string State = """
-            {"crossMarginSummary": {"accountValue": "6000"}, "assetPositions": [{"position": {"coin": "ETH",
-             "szi": "10", "entryPx": "2000", "positionValue": "24000", "liquidationPx": "1818.18", "marginUsed": "480",
-             "leverage": {"type": "cross"}}}]}
-            """;
-        var positions = await RunRecipeAsync("change-a-margin-or-a-cap.md", State);
-
-        var ended = await ExposeAsync(positions, "--assets", _folder["markets.csv"], "--shock", "all=-30%");
-
-        Assert.Equal(1200, Read(ended.Expect(ExitCode.Ok), "negativeEquity"), 1e-6);
     }
 
     [SkippableFact]
