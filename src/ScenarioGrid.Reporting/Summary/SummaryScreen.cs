@@ -233,7 +233,7 @@ public sealed class SummaryScreen(RunSummary summary)
         var name = state.Check switch
         {
             PassCheck.Losses => "with a limit on each main loss",
-            PassCheck.Routes => "against other thefts",
+            PassCheck.Routes => "with no theft left out",
             PassCheck.Coverage => "in every case",
             PassCheck.Attacks => "against the best attack found",
             PassCheck.Data => "on recorded data",

@@ -95,7 +95,7 @@ public sealed class ReverseStressText(
 
         if (directions[direction].Inputs.Count > 1)
         {
-            return $"{QuantityFormat.Number(QuantityFormat.Rounded(value / baseValue, 2))} times the base value";
+            return $"{QuantityFormat.Number(QuantityFormat.Rounded(value / baseValue, 4))} times the base value";
         }
 
         return axis.Unit?.Symbol == "s"

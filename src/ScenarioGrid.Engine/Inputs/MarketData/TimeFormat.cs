@@ -111,11 +111,16 @@ public sealed partial class TimeFormat
         return Math.Abs(valid.Seconds - wholeSeconds) < 0.002 ? valid with { Seconds = wholeSeconds } : valid;
     }
 
-    /// <summary>Returns the cause for which a cell is no time if it was rounded, and otherwise the advice.</summary>
-    internal static string Explain(string text, string advice) => IsRounded(text)
-        ? "the time has been rounded to six digits, as a spreadsheet saves a long number, and can be hours off; "
-            + "export the data again with all digits, or with dates"
-        : advice;
+    /// <summary>Returns the cause for which a cell is no time if a spreadsheet has changed it, or else the advice.
+    /// </summary>
+    internal static string Explain(string text, string advice) => text switch
+    {
+        _ when IsRounded(text) => "the time has been rounded to six digits, as a spreadsheet saves a long number, and "
+            + "can be hours off; export the data again with all digits, or with dates",
+        _ when SerialDay().IsMatch(text) => "the time looks like a spreadsheet's number of a day; format the column as "
+            + "dates, and save the file again",
+        _ => advice,
+    };
 
     private static bool IsRounded(string text) => text.AsSpan().ContainsAny('E', 'e') && Rounded().IsMatch(text);
 
@@ -183,6 +188,10 @@ public sealed partial class TimeFormat
     /// <summary>Matches a Unix time with an exponent and at most six digits, such as 1.70925E+12.</summary>
     [GeneratedRegex(@"^[1-9]([.,]\d{0,5})?[Ee]\+?(0?9|1[0-8])$")]
     private static partial Regex Rounded();
+
+    /// <summary>The days since 1900 of the years 2009 to 2064.</summary>
+    [GeneratedRegex(@"^[45]\d{4}([.,]\d+)?$")]
+    private static partial Regex SerialDay();
 
     [GeneratedRegex(" ?(UTC|GMT)$")]
     private static partial Regex UtcSuffix();

@@ -197,6 +197,17 @@ public sealed class CsvRowsTests : IDisposable
     }
 
     [Theory]
+    [InlineData("45334", true), InlineData("45334,5", true), InlineData("soon", false)]
+    public void A_spreadsheets_number_of_a_day_is_refused_with_that_cause(string time, bool isDayNumber)
+    {
+        var path = Write($"time;close\n{time};2000\n{time};2010\n{time};2020\n");
+
+        var error = Assert.Throws<PriceFileException>(() => PriceFile.Read(path, new()));
+
+        Assert.Equal(isDayNumber, error.Message.Contains("number of a day", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData("1.70925E+12", true)]
     [InlineData("1,70925E+12", true)]
     [InlineData("1.7e+09", true)]
