@@ -1,4 +1,5 @@
-# The silo image. Build it with: docker build -f deploy/Dockerfile -t scenariogrid/silo:0.2.0 .
+# The silo image. Build it for the platform of the machines that will run it, which is linux/amd64 or linux/arm64:
+#   docker build --platform linux/amd64 -f deploy/Dockerfile -t scenariogrid/silo:0.2.0 .
 # The build stage cross-compiles for the target architecture. Only its published files go into the final image.
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:11.0-resolute AS build
 ARG TARGETARCH

@@ -4,7 +4,6 @@ kind: Kustomization
 namespace: scenariogrid
 resources:
   - kubernetes/namespace.yaml
-  - kubernetes/identity.yaml
   - kubernetes/network.yaml
   - kubernetes/redis.yaml
   - kubernetes/silo.yaml

@@ -60,17 +60,13 @@ spec:
             matchLabels: {app.kubernetes.io/name: redis}
       ports:
         - {protocol: TCP, port: 6379}
-    - to:
-        - namespaceSelector:
-            matchLabels: {kubernetes.io/metadata.name: kube-system}
-      ports:
+    # DNS at any address, because some clusters serve it from the node and not from a pod.
+    - ports:
         - {protocol: UDP, port: 53}
         - {protocol: TCP, port: 53}
-    # The Kubernetes API server, which cannot be matched by a selector. Port 443 also serves the RPC endpoints and
-    # webhook targets of the connections file. Add a rule for any that use another port, such as a node on 8545.
+    # The RPC endpoints and webhook targets of the connections file. Add any other port that they use, such as 8545.
     - ports:
         - {protocol: TCP, port: 443}
-        - {protocol: TCP, port: 6443}
     # OpenTelemetry collectors (gRPC and HTTP) at any address that otlpEndpoint specifies.
     - ports:
         - {protocol: TCP, port: 4317}

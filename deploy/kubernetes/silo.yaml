@@ -1,3 +1,11 @@
+# Silos find each other through Redis and never call the API server, so their account has no role and no token.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: silo
+  namespace: scenariogrid
+automountServiceAccountToken: false
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -31,11 +39,9 @@ spec:
       labels:
         app.kubernetes.io/name: silo
         app.kubernetes.io/part-of: scenariogrid
-        orleans/serviceId: scenariogrid
-        orleans/clusterId: scenariogrid
     spec:
       serviceAccountName: silo
-      automountServiceAccountToken: true
+      automountServiceAccountToken: false
       enableServiceLinks: false
       # A silo keeps working for at most 10 s after SIGTERM. It uses the rest to hand tasks back and leave the cluster.
       terminationGracePeriodSeconds: 30
@@ -60,16 +66,11 @@ spec:
             - {name: silo, containerPort: 11111}
             - {name: gateway, containerPort: 30000}
           env:
-            # Variables for Orleans' Kubernetes hosting. The IDs come from the pod's labels.
-            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
-            - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            - {name: ORLEANS_SERVICE_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels['orleans/serviceId']"}}}
-            - {name: ORLEANS_CLUSTER_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels['orleans/clusterId']"}}}
-            - {name: SCENARIOGRID_KUBERNETES, value: "true"}
-            - {name: SCENARIOGRID_SERVICE_ID, value: $(ORLEANS_SERVICE_ID)}
-            - {name: SCENARIOGRID_CLUSTER_ID, value: $(ORLEANS_CLUSTER_ID)}
-            - {name: SCENARIOGRID_ADDRESS, value: $(POD_IP)}
+            # The patterns of keys in deploy/redis/users.acl contain both ids.
+            - {name: SCENARIOGRID_SERVICE_ID, value: scenariogrid}
+            - {name: SCENARIOGRID_CLUSTER_ID, value: scenariogrid}
+            - {name: SCENARIOGRID_SILO_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: SCENARIOGRID_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: SCENARIOGRID_SILO_PORT, value: "11111"}
             - {name: SCENARIOGRID_GATEWAY_PORT, value: "30000"}
             - {name: SCENARIOGRID_CERTIFICATE_FILE, value: /run/secrets/certificate/cluster.pfx}

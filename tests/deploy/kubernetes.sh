@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Applies the manifests to a real Kubernetes API server on loopback, and checks the pods and the Role of the silos.
+# Applies the manifests to a real Kubernetes API server on loopback, and checks the pods and the rights of the silos.
 #
 # There is no node and no controller, so no container starts and no network policy is enforced. The test requires
 # curl, jq and openssl, and downloads the other programs. It is not part of CI. Run it after a change to the manifests.
@@ -78,57 +78,23 @@ check_pod_security() {
     create_pod deployment/silo rejected 'del(.spec.containers[0].securityContext.capabilities)'
 }
 
-# silo_status METHOD PATH [PATCH]: sends a request with a silo's token, and prints the HTTP status.
-silo_status() {
-  curl -sS --noproxy '*' --cacert "$certificate" --header "Authorization: Bearer $silo_token" --request "$1" \
-    ${3:+--header 'Content-Type: application/json-patch+json' --data "$3"} \
-    --output /dev/null --write-out '%{http_code}' "$url$2"
-}
-
-# expect_status STATUS METHOD PATH [PATCH]
-expect_status() {
-  local status
-  status=$(silo_status "${@:2}")
-  echo "$status $2 $3"
-  [ "$status" = "$1" ] || fail "the silo's request $2 $3 returned $status instead of $1"
-}
-
-has_status() { [ "$(silo_status "${@:2}")" = "$1" ]; }
-
 # list_rights ACCOUNT: prints what a service account may do in the namespace, one rule per line.
 list_rights() {
   admin auth can-i --list --no-headers --as "system:serviceaccount:scenariogrid:$1" | tr -s ' ' | sort
 }
 
-check_role() {
-  local core=/api/v1/namespaces/scenariogrid
-  local new_image='[{"op": "replace", "path": "/spec/containers/0/image", "value": "registry.invalid/other:1.0"}]'
-  local rights
-  silo_token=$(admin create token silo)
+list_extra_rights() { comm -23 <(list_rights silo) <(list_rights default); }
+has_extra_rights() { [ -n "$(list_extra_rights)" ]; }
 
-  expect_status 200 GET "$core/pods/silo-0"
-  expect_status 200 GET "$core/pods"
-  expect_status 200 GET "$core/pods?watch=true&timeoutSeconds=1"
-  expect_status 403 PATCH "$core/pods/redis-0" "$new_image"
-  expect_status 403 PUT "$core/pods/redis-0"
-  expect_status 403 DELETE "$core/pods/redis-0"
-  expect_status 403 POST "$core/pods"
-  expect_status 403 POST "$core/pods/redis-0/exec"
-  expect_status 403 POST "$core/pods/redis-0/eviction"
-  expect_status 403 GET "$core/pods/redis-0/log"
-  expect_status 403 GET "$core/secrets"
-  expect_status 403 GET "$core/secrets/redis-password"
-  expect_status 403 GET "$core/configmaps"
-  expect_status 403 DELETE /apis/apps/v1/namespaces/scenariogrid/statefulsets/redis
-  expect_status 403 GET /api/v1/namespaces/kube-system/pods
-  expect_status 403 GET /api/v1/pods
+check_rights() {
+  admin get pod silo-0 --output json | jq --exit-status 'all(.spec.volumes[]; .projected == null)' >/dev/null ||
+    fail "the pod of a silo has a token"
+  ! has_extra_rights || fail "beyond the rights of every account, a silo has: $(list_extra_rights)"
 
-  rights=$(comm -23 <(list_rights silo) <(list_rights default))
-  [ "$rights" = 'pods [] [] [get list watch]' ] || fail "beyond the rights of every account, a silo has: $rights"
-
-  # As a control, the same request must replace the image of Redis once the Role allows it.
-  admin patch role silo --type json --patch '[{"op": "add", "path": "/rules/0/verbs/-", "value": "patch"}]'
-  wait_for "${servers[-1]}" has_status 200 PATCH "$core/pods/redis-0" "$new_image" || fail "the API server ended"
+  # As a control, the same check must find a role.
+  admin create role reader --verb get --resource pods
+  admin create rolebinding reader --role reader --serviceaccount scenariogrid:silo
+  wait_for "${servers[-1]}" has_extra_rights || fail "the API server ended"
 }
 
 step "installing and starting etcd and the API server"
@@ -138,6 +104,6 @@ step "applying the manifests"
 check_manifests
 step "creating the pods under the restricted Pod Security level"
 check_pod_security
-step "sending requests with a silo's token"
-check_role
-step "the API server accepted the manifests and the pods, and a silo can only read pods"
+step "checking the rights of a silo"
+check_rights
+step "the API server accepted the manifests and the pods, and a silo has no token and no rights"
