@@ -104,13 +104,7 @@ internal static class SiloHost
     private static ISiloBuilder ConfigureOrleans(
         ISiloBuilder silo, SiloSettings settings, ConfigurationOptions options, IServerFeatures? features)
     {
-        // Kubernetes hosting needs the name of the pod, so it is configured afterwards.
         silo.Configure<SiloOptions>(o => o.SiloName = settings.SiloName ?? o.SiloName);
-        if (settings.Kubernetes)
-        {
-            features!.UseKubernetes(silo);
-        }
-
         if (settings.Certificate is { } certificate)
         {
             silo.UseTls(certificate, tls => ClusterCertificate.RequireSameCertificate(tls, certificate));
@@ -133,14 +127,13 @@ internal static class SiloHost
         // of the table. By default that is five minutes later.
         silo.Configure<ReminderOptions>(o => o.RefreshReminderListPeriod = TimeSpan.FromSeconds(
             Math.Clamp(settings.Monitoring.MinInterval.TotalSeconds, MinReminderReadSeconds, MaxReminderReadSeconds)));
-        silo.Services.PostConfigure<ClusterOptions>(o =>
+        silo.Configure<ClusterOptions>(o =>
         {
             o.ClusterId = settings.ClusterId;
             o.ServiceId = settings.ServiceId;
         });
-        silo.Services.PostConfigure<EndpointOptions>(o =>
+        silo.Configure<EndpointOptions>(o =>
         {
-            // These values are applied last, because Kubernetes hosting would otherwise listen on all addresses.
             o.AdvertisedIPAddress = settings.Address;
             o.SiloPort = settings.SiloPort;
             o.GatewayPort = settings.GatewayPort;

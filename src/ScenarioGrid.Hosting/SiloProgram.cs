@@ -62,9 +62,9 @@ public static class SiloProgram
                 return SiloExitCode.Ok;
             }
 
-            if (features is null && settings is { Kubernetes: true } or { Http.HasDashboard: true })
+            if (features is null && settings.Http is { HasDashboard: true })
             {
-                var setting = settings.Kubernetes ? Setting.Kubernetes : Setting.OrleansDashboard;
+                var setting = Setting.OrleansDashboard;
                 throw new SettingException($"{setting.Key} ({setting.Environment}) is not part of the command-line "
                     + "tool; set it to false, or run the silo's image or the project src/ScenarioGrid.Silo");
             }

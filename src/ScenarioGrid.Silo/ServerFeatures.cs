@@ -7,7 +7,7 @@ using ScenarioGrid.Web.Security;
 
 namespace ScenarioGrid.Silo;
 
-/// <summary>Kubernetes hosting, and the Orleans dashboard, which only operators may open.</summary>
+/// <summary>The Orleans dashboard, which only operators may open.</summary>
 internal sealed class ServerFeatures : IServerFeatures
 {
     /// <summary>
@@ -16,8 +16,6 @@ internal sealed class ServerFeatures : IServerFeatures
     private const string Policy =
         "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline'; font-src 'self'; connect-src 'self'; "
         + "img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
-
-    public void UseKubernetes(ISiloBuilder silo) => silo.UseKubernetesHosting();
 
     public void AddDashboard(ISiloBuilder silo) => silo.AddDashboard();
 

@@ -44,7 +44,7 @@ quietly dotnet pack src/ScenarioGrid.Cli -c Release -o "$work/tool-feed" -p:Buil
 quietly dotnet tool install ScenarioGrid.Cli --source "$work/tool-feed" --tool-path "$work/tool"
 engine=$(find "$work/tool" -name ScenarioGrid.Engine.dll)
 grep -qaP 'RTR\x00' "$engine" || fail "the tool has no ReadyToRun header"
-unused=$(find "$work/tool" -name 'Microsoft.CodeAnalysis*' -o -name 'Kubernetes*' -o -name 'Orleans.Dashboard*')
+unused=$(find "$work/tool" -name 'Microsoft.CodeAnalysis*' -o -name 'Orleans.Dashboard*')
 [ -z "$unused" ] || fail "the tool contains $unused"
 [ -n "$(find "$work/tool" -name THIRD-PARTY.md)" ] || fail "the tool lacks the third-party notices"
 

@@ -136,9 +136,6 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         "plugin", null, "assemblies with more components, separated as in PATH; the flag can be repeated",
         PluginLoader.EnvironmentVariable);
 
-    public static Setting Kubernetes { get; } = new(
-        "kubernetes", "false", "true for a silo in a Kubernetes pod (image only)");
-
     public static Setting Telemetry { get; } = new(
         "otlp-endpoint", null, "URL of the OpenTelemetry collector for metrics", "OTEL_EXPORTER_OTLP_ENDPOINT");
 
@@ -151,7 +148,7 @@ public sealed record Setting(string Flag, string? Default, string Help, string? 
         Redis, RedisUser, RedisPasswordFile, RedisTls, RedisUnsafe, ClusterId, ServiceId, Address, SiloPort,
         GatewayPort, Http, Hosts, TrustedProxies, TokensFile, RequestsPerSecond, SubmitsPerMinute, OrleansDashboard,
         Workers, TimeSliceTimeoutSeconds, RetentionDays, CampaignsPerOwner, CellsWaiting, VerifiedPercent, LogFormat,
-        Kubernetes, Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
+        Telemetry, TelemetryProtocol, TableMegabytesPerOwner, Plugin, ConnectionsFile,
         MinIntervalSeconds, InstancesPerOwner, MonitorsPerOwner, SnapshotMegabytesPerOwner, HistoryDays, PublicUrl,
         EvaluationMinutes, ImportCache, CertificateFile, PortsUnsafe, LocalFolder, Reuse, SiloName,
     ];

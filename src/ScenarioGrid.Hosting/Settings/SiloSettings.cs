@@ -82,8 +82,6 @@ internal sealed record SiloSettings
 
     public LogFormat LogFormat { get; init; }
 
-    public bool Kubernetes { get; init; }
-
     /// <summary>The URL to which metrics are exported by OTLP, or null.</summary>
     public Uri? Telemetry { get; init; }
 
@@ -131,7 +129,6 @@ internal sealed record SiloSettings
             },
             Monitoring = MonitoringSettingsReader.Read(source),
             LogFormat = ParseLogFormat(source),
-            Kubernetes = ParseBoolean(source, Setting.Kubernetes),
             Telemetry = ParseTelemetryUrl(source, telemetryOverHttp ? "/v1/metrics" : ""),
             TelemetryOverHttp = telemetryOverHttp,
         };

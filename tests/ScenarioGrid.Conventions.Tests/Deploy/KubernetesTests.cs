@@ -1,9 +1,7 @@
-using System.Text.RegularExpressions;
-
 namespace ScenarioGrid.Conventions.Tests.Deploy;
 
 /// <summary>Checks the required fields of the Kubernetes manifests and the references between them.</summary>
-public partial class KubernetesTests
+public class KubernetesTests
 {
     private static readonly Dictionary<string, (string Version, string[] Fields)> Kinds = new(StringComparer.Ordinal)
     {
@@ -11,8 +9,6 @@ public partial class KubernetesTests
         ["ServiceAccount"] = ("v1", []),
         ["Secret"] = ("v1", ["type", "stringData"]),
         ["Service"] = ("v1", ["spec.selector", "spec.ports"]),
-        ["Role"] = ("rbac.authorization.k8s.io/v1", ["rules"]),
-        ["RoleBinding"] = ("rbac.authorization.k8s.io/v1", ["subjects", "roleRef"]),
         ["Deployment"] = ("apps/v1", ["spec.selector.matchLabels", "spec.template.spec.containers", "spec.strategy"]),
         ["StatefulSet"] = ("apps/v1",
             ["spec.selector.matchLabels", "spec.template.spec.containers", "spec.serviceName", "spec.replicas"]),
@@ -70,7 +66,7 @@ public partial class KubernetesTests
     public void Environment_variables_are_silo_settings_and_match_the_container_ports()
     {
         Violations.AssertNone(Manifests.Workloads.SelectMany(w => Manifests.Environment(w).Keys)
-            .Except(SiloContract.Settings).Except(SiloContract.HostingSettings));
+            .Except(SiloContract.Settings));
         var silo = Manifests.Get("Deployment", "silo");
         var settings = Manifests.Environment(silo);
         var ports = Manifests.Ports(silo);
@@ -82,49 +78,26 @@ public partial class KubernetesTests
     }
 
     [Fact]
-    public void The_silo_pod_has_the_labels_and_variables_that_Orleans_requires()
+    public void A_silo_has_the_name_and_the_address_of_its_pod()
     {
-        var silo = Manifests.Get("Deployment", "silo");
-        var labels = Manifests.Labels(silo);
-        var settings = Manifests.Environment(silo);
-        Violations.AssertNone(SiloContract.HostingSettings.Except(settings.Keys));
-        Assert.All(new[] { ("orleans/serviceId", "SERVICE_ID"), ("orleans/clusterId", "CLUSTER_ID") }, pair =>
-        {
-            var (label, name) = pair;
-            Assert.True(labels.ContainsKey(label));
-            Assert.Equal($"metadata.labels['{label}']",
-                settings[$"ORLEANS_{name}"]["valueFrom"]["fieldRef"]["fieldPath"].Text);
-            Assert.Equal($"$(ORLEANS_{name})", settings[$"SCENARIOGRID_{name}"]["value"].Text);
-        });
-        Assert.Contains($" ~{labels["orleans/serviceId"]}/members/", Repository.Read("deploy/redis/users.acl"));
-        // Kubernetes expands a reference only if the variable is declared earlier in the list.
-        var names = Manifests.Container(silo)["env"].Items.Select(e => e["name"].Text).ToList();
-        foreach (var (name, setting) in settings)
-        {
-            var references = VariableReference().Matches(setting["value"].Text).Select(m => m.Groups[1].Value);
-            var declaredEarlier = names.Take(names.IndexOf(name));
-            Violations.AssertNone(references.Except(declaredEarlier).Select(r => $"{setting.Location}: $({r})"));
-        }
+        var settings = Manifests.Environment(Manifests.Get("Deployment", "silo"));
+        Assert.Equal("metadata.name", settings["SCENARIOGRID_SILO_NAME"]["valueFrom"]["fieldRef"]["fieldPath"].Text);
+        Assert.Equal("status.podIP", settings["SCENARIOGRID_ADDRESS"]["valueFrom"]["fieldRef"]["fieldPath"].Text);
     }
 
     [Fact]
-    public void The_role_is_bound_to_the_service_account_of_the_silos()
+    public void Redis_allows_the_keys_of_the_service_id_and_the_cluster_id()
     {
-        var role = Manifests.OfKind("Role").Single()["metadata"]["name"].Text;
-        var binding = Manifests.OfKind("RoleBinding").Single();
-        var account = Manifests.Pod(Manifests.Get("Deployment", "silo"))["serviceAccountName"].Text;
-        Assert.Equal(account, binding["subjects"].Items.Single()["name"].Text);
-        Assert.Equal($"Role {role}", $"{binding["roleRef"]["kind"].Text} {binding["roleRef"]["name"].Text}");
-        Assert.Equal(account, Manifests.OfKind("ServiceAccount").Single()["metadata"]["name"].Text);
+        var settings = Manifests.Environment(Manifests.Get("Deployment", "silo"));
+        var rules = Repository.Read("deploy/redis/users.acl");
+        Assert.Contains($"~{settings["SCENARIOGRID_SERVICE_ID"]["value"].Text}/members/", rules);
+        Assert.Contains($"~{settings["SCENARIOGRID_CLUSTER_ID"]["value"].Text}/directory/", rules);
     }
 
     [Fact]
-    public void The_role_can_only_read_pods()
-    {
-        var rule = Assert.Single(Manifests.OfKind("Role").Single()["rules"].Items);
-        Assert.Equal(["pods"], rule["resources"].Texts);
-        Assert.Equal(["get", "list", "watch"], rule["verbs"].Texts);
-    }
+    public void The_service_account_of_the_silos_exists() => Assert.Equal(
+        Manifests.OfKind("ServiceAccount").Single()["metadata"]["name"].Text,
+        Manifests.Pod(Manifests.Get("Deployment", "silo"))["serviceAccountName"].Text);
 
     [Fact]
     public void Silos_accept_every_DNS_name_of_their_service()
@@ -165,7 +138,4 @@ public partial class KubernetesTests
             .Concat(hasNamespace ? [] : ["metadata.namespace"])
             .Select(field => $"{manifest}: {kind} lacks {field}");
     }
-
-    [GeneratedRegex(@"\$\((\w+)\)")]
-    private static partial Regex VariableReference();
 }

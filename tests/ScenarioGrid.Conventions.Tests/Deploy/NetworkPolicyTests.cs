@@ -32,11 +32,21 @@ public class NetworkPolicyTests
     }
 
     [Fact]
-    public void Silos_can_reach_other_silos_Redis_and_DNS()
+    public void Silos_can_reach_other_silos_and_Redis()
     {
         var egress = Manifests.Get("NetworkPolicy", "silo")["spec"]["egress"].Items;
-        int[] needed = [SiloContract.SiloPort, SiloContract.GatewayPort, SiloContract.RedisPort, 53];
+        int[] needed = [SiloContract.SiloPort, SiloContract.GatewayPort, SiloContract.RedisPort];
         Assert.All(needed, p => Assert.Contains(egress, r => AllowsPort(r, p)));
+    }
+
+    [Theory]
+    [InlineData("UDP")]
+    [InlineData("TCP")]
+    public void Silos_can_reach_DNS_at_any_address(string protocol)
+    {
+        var egress = Manifests.Get("NetworkPolicy", "silo")["spec"]["egress"].Items;
+        var openPorts = egress.Where(rule => !rule["to"].Exists).SelectMany(rule => rule["ports"].Items);
+        Assert.Contains(openPorts, port => port["port"].Text == "53" && port["protocol"].Text == protocol);
     }
 
     [Fact]

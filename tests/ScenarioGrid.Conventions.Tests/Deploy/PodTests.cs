@@ -77,8 +77,7 @@ public class PodTests
             ["memory request equals the limit"] = container["resources"]["limits"]["memory"].Text
                 == container["resources"]["requests"]["memory"].Text,
             ["image is pinned"] = SiloContract.IsPinned(container["image"].Text),
-            ["API token only with a named service account"] = pod["automountServiceAccountToken"].Text
-                == (pod["serviceAccountName"].Exists ? "true" : "false"),
+            ["no API token"] = pod["automountServiceAccountToken"].Text == "false",
             ["emptyDir volumes have a size limit"] = pod["volumes"].Items.All(v => !v["emptyDir"].Exists
                 || v["emptyDir"]["sizeLimit"].Exists),
         };

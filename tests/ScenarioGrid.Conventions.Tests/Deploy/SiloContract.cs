@@ -19,12 +19,6 @@ internal static partial class SiloContract
         .Select(m => m.Groups[2].Success ? m.Groups[2].Value : ToVariableName(m.Groups[1].Value))
         .ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>The environment variables that Orleans' Kubernetes hosting reads.</summary>
-    public static readonly IReadOnlySet<string> HostingSettings = new HashSet<string>(StringComparer.Ordinal)
-    {
-        "POD_NAME", "POD_NAMESPACE", "POD_IP", "ORLEANS_SERVICE_ID", "ORLEANS_CLUSTER_ID",
-    };
-
     private static readonly IReadOnlyList<(string Kind, string Name)> Instruments =
         [.. new[] { "Grains/Telemetry/GridMeter", "Grains/Scheduling/GridGauges", "Grains/Monitors/MonitorGauges" }
             .SelectMany(f => InstrumentDeclaration().Matches(Repository.Read($"src/ScenarioGrid.{f}.cs")))
