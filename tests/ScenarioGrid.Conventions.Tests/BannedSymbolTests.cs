@@ -54,6 +54,11 @@ public partial class BannedSymbolTests
         where !code.Contains("HttpHandlers.Create(", StringComparison.Ordinal)
         select file);
 
+    [Fact]
+    public void Every_memory_budget_is_a_declared_share_of_the_heap() => Violations.AssertNone(
+        Repository.Files("src", ".cs").Where(file => Path.GetFileName(file) != "HeapShare.cs")
+            .Where(file => Repository.Read(file).Contains("TotalAvailableMemoryBytes", StringComparison.Ordinal)));
+
     [GeneratedRegex(@"\b(HttpClient|HttpClientHandler|SocketsHttpHandler)\b")]
     private static partial Regex HttpType();
 

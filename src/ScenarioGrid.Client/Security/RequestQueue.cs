@@ -23,7 +23,7 @@ public sealed class RequestQueue
     /// <summary>The number of requests that one owner may have in progress.</summary>
     public const int MaxRequestsPerOwner = 16;
 
-    /// <summary>One busy owner leaves a thread free, and the memory of two bindings fits into a silo.</summary>
+    /// <summary>One busy owner leaves a thread free.</summary>
     private const int Threads = 2;
 
     /// <summary>The time that a turn has to notice its timeout before its thread counts as stuck.</summary>
@@ -42,9 +42,8 @@ public sealed class RequestQueue
     /// <summary>The time for which work on new input may keep a thread.</summary>
     public TimeSpan Timeout { get; init; } = BindingTimeout.Value;
 
-    /// <summary>The most memory for the state of a new campaign. By default, all threads share half of the heap.
-    /// </summary>
-    public long MaxStateBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2 / Threads;
+    /// <summary>The memory that the threads share. A new campaign is refused if its state alone exceeds it.</summary>
+    public StateMemory Memory { get; init; } = new(HeapShare.Loading.Bytes);
 
     /// <summary>The clock of <see cref="Timeout"/>.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
@@ -223,23 +222,23 @@ public sealed class RequestQueue
 
         public bool IsOf(RequestQueue queue, string name) => queue == shared && name == owner.Name;
 
-        protected override void QueueTask(Task task) => shared.Enqueue(owner, () => Execute(task));
+        protected override void QueueTask(Task task) =>
+            shared.Enqueue(owner, () => shared.Memory.Run(() => Execute(task)));
 
         protected override bool TryExecuteTaskInline(Task task, bool taskWasPreviouslyQueued) => false;
 
         protected override IEnumerable<Task> GetScheduledTasks() => [];
 
-        private void Execute(Task task)
+        private bool Execute(Task task)
         {
             if (stop is not { } token)
             {
-                TryExecuteTask(task);
-                return;
+                return TryExecuteTask(task);
             }
 
             using var timeout = new CancellationTokenSource(shared.Timeout, shared.Time);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(token, timeout.Token);
-            new WorkBudget(shared.MaxStateBytes, ended.Token).Run(() => TryExecuteTask(task));
+            return new WorkBudget(shared.Memory.MaxBytes, ended.Token).Run(() => TryExecuteTask(task));
         }
     }
 }

@@ -19,7 +19,7 @@ public sealed class WorkBudget(long maxStateBytes, CancellationToken stop)
 {
     /// <summary>The value of <see cref="MaxStateBytes"/> without a budget: three quarters of the heap.</summary>
     /// <remarks>It applies to stored runs too, so it refuses only what would exhaust the heap.</remarks>
-    private static readonly long DefaultMaxStateBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4 * 3;
+    private static readonly long DefaultMaxStateBytes = HeapShare.HeapBytes / 4 * 3;
 
     [ThreadStatic]
     private static WorkBudget? Current;

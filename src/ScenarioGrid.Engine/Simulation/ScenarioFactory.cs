@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 
@@ -71,6 +72,7 @@ public static class ScenarioFactory
             throw new InsufficientMemoryException("The lanes of a block need more than 16 GiB. Use smaller blocks.");
         }
 
+        StateMemory.Reserve(doubles * sizeof(double));
         var previous = instances.FirstOrDefault()?.Memory;
         var memory = previous is not null && previous.Length >= doubles ? previous : new LaneMemory((int)doubles);
         var offset = 0;

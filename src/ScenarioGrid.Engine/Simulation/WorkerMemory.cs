@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Kernel.Numerics;
 
 namespace ScenarioGrid.Engine.Simulation;
@@ -17,14 +18,8 @@ public static class WorkerMemory
     /// <summary>The largest size of the values of a range of paths, unless it is a single block.</summary>
     internal const int MaxRangeBytes = 2 << 20;
 
-    private const double ShareOfMachine = 0.5;
-
-    /// <summary>
-    /// Returns the memory budget of one worker in bytes. Half of the process's available memory is divided evenly
-    /// between the workers.
-    /// </summary>
-    public static long GetBudget(int workers) =>
-        (long)(ShareOfMachine * GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / Math.Max(1, workers));
+    /// <summary>Returns the budget of one worker in bytes. The workers divide their share of the heap evenly.</summary>
+    public static long GetBudget(int workers) => HeapShare.Workers.Bytes / Math.Max(1, workers);
 
     /// <summary>
     /// Estimates the bytes that a worker needs. A swept parameter can determine the number of rows in a lane, so the

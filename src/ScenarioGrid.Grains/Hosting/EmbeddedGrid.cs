@@ -6,6 +6,7 @@ using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
@@ -93,12 +94,12 @@ public sealed class EmbeddedGrid : IAsyncDisposable
 
         // The only user is the one who has started the run, and can stop it.
         builder.Services.AddSingleton(
-            new RequestQueue { Timeout = Timeout.InfiniteTimeSpan, MaxStateBytes = long.MaxValue });
+            new RequestQueue { Timeout = Timeout.InfiniteTimeSpan, Memory = new(long.MaxValue) });
 
         // A sweep whose packed results exceed the memory is then refused, instead of ending without any.
         builder.Services.AddSingleton<IJobStore>(new MemoryStore(TimeProvider.System)
         {
-            MemoryLimit = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes,
+            MemoryLimit = HeapShare.HeapBytes,
         });
         var host = builder.Build();
         await host.StartAsync();

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ScenarioGrid.Engine.Diagnostics;
 
 namespace ScenarioGrid.Grains.Liveness;
 
@@ -20,11 +21,9 @@ public sealed class DecisionMemoryBudget(long maxBytes) : IDisposable
     /// <summary>Lets one decision of each owner wait for <see cref="_turn"/>.</summary>
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _ownerTurns = new();
 
-    /// <summary>Creates a budget of an eighth of the process's memory limit.</summary>
-    /// <remarks>A decision derives further objects from its results, and the workers may use half of the limit.
-    /// </remarks>
+    /// <summary>Creates a budget of <see cref="HeapShare.Decisions"/>.</summary>
     public DecisionMemoryBudget()
-        : this(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8)
+        : this(HeapShare.Decisions.Bytes)
     {
     }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.WhatIfs;
 using ScenarioGrid.Kernel.Components;
@@ -31,8 +32,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
     private EditorTables? _editorTables;
 
     /// <summary>The memory limit for the shortlists and tables of all cached runs, in bytes.</summary>
-    /// <remarks>The default is a quarter of the memory that the process may use.</remarks>
-    public long MaxResultBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
+    public long MaxResultBytes { get; init; } = HeapShare.OpenRuns.Bytes;
 
     public ComponentCatalog Catalog => catalog;
 

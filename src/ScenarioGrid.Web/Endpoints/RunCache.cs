@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Reporting.Formats;
 using ScenarioGrid.Reporting.Records;
 using ScenarioGrid.Reporting.Summary;
@@ -42,8 +43,8 @@ public sealed class RunCache(IRunSource source, TimeProvider time) : IDisposable
     /// <summary>The number of users whose large runs are processed at once. One cannot then block the others.</summary>
     private const int MaxLargeRuns = 2;
 
-    /// <summary>The memory limit for cached values: an eighth of the memory that the process may use.</summary>
-    private static readonly long MaxCachedBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 8;
+    /// <summary>The memory limit for cached values.</summary>
+    private static readonly long MaxCachedBytes = HeapShare.Reports.Bytes;
 
     /// <summary>The time for which a rendered page is reused if the runs do not change.</summary>
     private static readonly TimeSpan PageLifetime = TimeSpan.FromSeconds(10);

@@ -125,6 +125,50 @@ public sealed class LoadingWorkTests
         Assert.InRange(bytes, 0, 10 * Mebibyte);
     }
 
+    [Theory]
+    [InlineData(10, false)]
+    [InlineData(6, true)]
+    [InlineData(3, true)]
+    public void A_campaign_waits_only_while_its_state_does_not_fit_beside_another(int mebibytes, bool waits)
+    {
+        var text = Header + Repeat(Oracle, 10);
+        var memory = new StateMemory(mebibytes * Mebibyte);
+        var loaded = 0;
+        var second = new Thread(() => memory.Run(() =>
+        {
+            TestCampaigns.Parse(text);
+            return Interlocked.Increment(ref loaded);
+        })) { IsBackground = true };
+
+        var loadedBeside = memory.Run(() =>
+        {
+            TestCampaigns.Parse(text);
+            second.Start();
+            SpinWait.SpinUntil(() => memory.WaitingThreads > 0 || !second.IsAlive);
+            return Volatile.Read(ref loaded);
+        });
+        second.Join();
+
+        Assert.Equal((waits ? 0 : 1, 1), (loadedBeside, loaded));
+    }
+
+    [Fact]
+    public void The_wait_for_memory_ends_with_the_budget()
+    {
+        var memory = new StateMemory(Mebibyte);
+        var ended = new WorkBudget(long.MaxValue, new CancellationToken(canceled: true));
+        static bool ReserveAll()
+        {
+            StateMemory.Reserve(Mebibyte);
+            return true;
+        }
+
+        Assert.Throws<WorkCancelledException>(
+            () => memory.Run(() => ReserveAll() && memory.Run(() => ended.Run(ReserveAll))));
+
+        Assert.True(memory.Run(() => ended.Run(ReserveAll)));
+    }
+
     [Fact]
     public void Loading_ends_at_the_next_instance_when_its_budget_ends()
     {
