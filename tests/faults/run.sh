@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs one fault case against real silo processes in network namespaces and a real Redis.
-# usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F31; SEED selects the target silos and the timing
+# usage: tests/faults/run.sh CASE [SEED]      CASE is F00 to F32; SEED selects the target silos and the timing
 #   An odd SEED aims the fault at the coordinator, and an even one at another silo.
 #   FAULTS_CELLS=800   number of cells in the reference campaign (a multiple of 100; default 5000)
 #   FAULTS_ENOUGH_SECONDS=35   halves the paths if a single process then still needs this long for the campaign
@@ -47,12 +47,13 @@ F28     6        -                  -             300
 F29     15       -                  -             300
 F30     -        -                  -             300
 F31     -        -                  -             400
+F32     -        -                  -             400
 '
 
 case_id=${1:-}
 seed=${2:-1}
 read -r _ stall_bound reexec_bound rate_bound case_seconds < <(grep "^${case_id:-none} " <<<"$bounds") ||
-  { echo "usage: tests/faults/run.sh F00..F31 [SEED]" >&2; exit 64; }
+  { echo "usage: tests/faults/run.sh F00..F32 [SEED]" >&2; exit 64; }
 [[ $seed =~ ^[0-9]+$ ]] || { echo "SEED must be a non-negative integer" >&2; exit 64; }
 RANDOM=$seed
 cells=${FAULTS_CELLS:-5000}

@@ -138,6 +138,33 @@ case_F05() {
   check_reference_campaign 1
 }
 
+# All silos are killed, and others start at new addresses, as the pods of Kubernetes do.
+case_F32() {
+  local k event_ms started_ms cold_ms recovery
+  net_up 6
+  store_up
+  started_ms=$(now)
+  start_silos 3
+  submit 1 reference
+  start_progress_monitor reference 1 2 3 4 5 6
+  await_percent 30
+  cold_ms=$(recovery_ms "$started_ms")
+  # The old addresses do not even refuse a connection, and no new silo can replace the membership row of an old one.
+  for k in 1 2 3; do kill_silo "$k"; done
+  for k in 1 2 3; do link_down "$k"; done
+  for k in 4 5 6; do start_silo "$k"; done
+  log_event "started silos 4 to 6"
+  event_ms=$last_event_ms
+  ready_seconds=90 await_silos 4 5 6
+  log_event "silos 4 to 6 are ready"
+  await_end
+  recovery=$(to_seconds "$(recovery_ms "$event_ms")")
+  note="$note cold-start=$(to_seconds "$cold_ms")s recovery=${recovery}s"
+  # An old silo counts as alive until it has missed its heartbeats for 15 s, and then it must be evicted.
+  expect_max "recovery after the restart in s" "$recovery" $((cold_ms / 1000 + 15 + failover_seconds))
+  check_reference_campaign 4
+}
+
 # The silo that a client is watching is killed, three times. Each time the client continues with the next silo.
 case_F06() {
   local round watched
