@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -103,9 +104,10 @@ internal sealed class ExcludingRunner(Campaign campaign, IReadOnlyList<ExcludedA
             return entry.MaxLoss;
         }
 
-        var single = CaseSimulator.CreateCampaign(campaign, request);
-        var attack = single.Instances.ToList().FindIndex(spec => spec.Name == entry.Attack);
-        return new TacticSpace(single, new CellGrid(single.Sweep, single.Seed).Settings(0), attack).MaxLoss;
+        // The choice of a time grid would start the scenario.
+        var plan = new ScenarioPlan(CaseSimulator.CreateCampaign(campaign, request with { KeepsTimeGrid = true }));
+        var attack = plan.Campaign.Instances.ToList().FindIndex(spec => spec.Name == entry.Attack);
+        return TacticSpace.GetMaxLoss(plan, plan.Cells.Settings(0), attack);
     }
 
     private string? FindTriedAttack(CaseRequest request) => campaign.Instances.FirstOrDefault(spec =>

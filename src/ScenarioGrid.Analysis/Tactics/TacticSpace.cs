@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -11,7 +12,8 @@ namespace ScenarioGrid.Analysis.Tactics;
 /// <summary>The unpinned tactics of one attack in one configuration and case.</summary>
 /// <remarks>
 /// The onset is the last dimension. Its positions span the horizon, so that a position is the same time in every
-/// configuration, and an onset is brought forward if the attack could not finish.
+/// configuration, and an onset is brought forward if the attack could not finish. The scenario is started once, however
+/// many tactics are tried. Any number of threads may use a space.
 /// </remarks>
 internal sealed class TacticSpace
 {
@@ -21,11 +23,11 @@ internal sealed class TacticSpace
     private const string RepeatParameter = "repeat";
 
     private readonly Campaign _campaign;
-    private readonly double[] _settings;
     private readonly int _attack;
     private readonly double[] _values;
-    private readonly Dictionary<string, double> _durations = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, double> _durations = new(StringComparer.Ordinal);
     private readonly List<TacticDimension> _dimensions = [];
+    private readonly AttackSurroundings? _surroundings;
     private OnsetScale? _onset;
 
     /// <param name="campaign">The campaign.</param>
@@ -34,22 +36,18 @@ internal sealed class TacticSpace
     public TacticSpace(Campaign campaign, double[] settings, int attack)
     {
         _campaign = campaign with { Measures = [] };
-        _settings = settings;
         _attack = attack;
         var plan = new ScenarioPlan(_campaign, Vec.MaxWidth);
-        var schedule = plan.GetSchedule(settings);
         _values = plan.GetParameterValues(attack, settings);
-        var resources = plan.GetAttackParameters(attack, settings, schedule).Values;
         var gate = Attack.Kind.IndexOf(WellKnownNames.Parameters.Rational);
-        var maxLoss = Attack.Kind.IndexOf(WellKnownNames.Parameters.MaxLoss);
-        var isRational = gate < 0 || _values[gate] != 0;
         var gateKey = $"{Attack.Name}.{WellKnownNames.Parameters.Rational}";
-        HasGate = gate >= 0 && isRational && plan.Axes.All(axis => !axis.Sets(gateKey));
-        MaxLoss = isRational ? resources.ElementAtOrDefault(maxLoss) : double.PositiveInfinity;
+        HasGate = gate >= 0 && _values[gate] != 0 && plan.Axes.All(axis => !axis.Sets(gateKey));
+        MaxLoss = GetMaxLoss(plan, settings, attack);
         try
         {
-            AddParameters();
-            AddOnset(schedule);
+            _surroundings = new AttackSurroundings(plan, settings, attack, out var started);
+            AddParameters(started, _surroundings.BlockSeconds);
+            AddOnset(plan.GetSchedule(settings));
         }
         catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
         {
@@ -84,6 +82,17 @@ internal sealed class TacticSpace
     public List<InputOverride[]> SlowTactics { get; } = [];
 
     private InstanceSpec Attack => _campaign.Instances[_attack];
+
+    /// <summary>Returns the <see cref="MaxLoss"/> of an attack without starting its scenario.</summary>
+    public static double GetMaxLoss(ScenarioPlan plan, double[] settings, int attack)
+    {
+        var kind = plan.Campaign.Instances[attack].Kind;
+        var gate = kind.IndexOf(WellKnownNames.Parameters.Rational);
+        var resources = plan.GetAttackParameters(attack, settings, plan.GetSchedule(settings)).Values;
+        return gate < 0 || plan.GetParameterValues(attack, settings)[gate] != 0
+            ? resources.ElementAtOrDefault(kind.IndexOf(WellKnownNames.Parameters.MaxLoss))
+            : double.PositiveInfinity;
+    }
 
     /// <summary>Returns the inputs that make the attack use a tactic, or null if its rules forbid them.</summary>
     public IReadOnlyList<InputOverride>? GetOverrides(Tactic tactic)
@@ -126,9 +135,8 @@ internal sealed class TacticSpace
         [.. _dimensions.Select(dimension => positions.FirstOrDefault(p => p.Parameter == dimension.Name)?.Position)],
         IsGated: true);
 
-    private void AddParameters()
+    private void AddParameters(Attack attack, double blockSeconds)
     {
-        var (attack, blockSeconds) = Start(_values);
         var unpinned = attack.GetTacticRanges(blockSeconds).Where(r => !Attack.PinnedTactics.Contains(r.Parameter));
         foreach (var ranges in unpinned.GroupBy(range => range.Parameter))
         {
@@ -201,36 +209,20 @@ internal sealed class TacticSpace
         var repeat = Attack.Kind.IndexOf(RepeatParameter);
         double[] values = [.. tactic.Select((value, index) => index == repeat ? 0 : value)];
         var key = string.Join(' ', values.Select(BitConverter.DoubleToInt64Bits));
-        if (!_durations.TryGetValue(key, out var duration))
-        {
-            try
-            {
-                var (attack, blockSeconds) = Start(values);
-                duration = double.MaxNumber(attack.GetResponseTime(blockSeconds), 0);
-            }
-            catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
-            {
-                // Such a tactic fails again when it is simulated, and the search reports that error.
-            }
-
-            _durations.Add(key, duration);
-        }
-
-        return duration;
+        return _durations.GetOrAdd(key, _ => ComputeDuration(values));
     }
 
-    /// <summary>Returns the attack before the first tick, and the time between the blocks of its chain.</summary>
-    private (Attack Attack, double BlockSeconds) Start(double[] values)
+    private double ComputeDuration(double[] values)
     {
-        var specs = _campaign.Instances.Select((spec, i) => i == _attack ? spec with { Values = values } : spec);
-        var plan = new ScenarioPlan(_campaign with { Instances = [.. specs] }, Vec.MaxWidth);
-        var instances = ScenarioFactory.CreateInstances(plan);
-        ScenarioFactory.StartBlock(plan, _settings, instances, 0, null);
-        var chains = instances.Where(instance => instance.Component.BlockSeconds > 0).ToArray();
-        var names = plan.WiringVariants.ResolveSlots(_settings)[_attack].Slots.Values.SelectMany(slot => slot);
-        var blockSeconds = chains.Where(chain => names.Contains(chain.Name)).Min(chain => chain.Component.BlockSeconds)
-            ?? chains.Min(chain => chain.Component.BlockSeconds);
-        return ((Attack)instances[_attack].Component, blockSeconds ?? _campaign.BlockSeconds);
+        try
+        {
+            return double.MaxNumber(_surroundings!.Start(values).GetResponseTime(_surroundings.BlockSeconds), 0);
+        }
+        catch (Exception exception) when (exception is not (OutOfMemoryException or WorkCancelledException))
+        {
+            // Such a tactic fails again when it is simulated, and the search reports that error.
+            return 0;
+        }
     }
 
     /// <summary>The relation between the key <c>at</c> and the time that remains for the attack.</summary>

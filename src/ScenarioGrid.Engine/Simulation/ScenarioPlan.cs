@@ -262,10 +262,12 @@ public sealed class ScenarioPlan
     }
 
     /// <summary>Returns the parameter values of an instance in a cell.</summary>
-    public double[] GetParameterValues(int instance, double[] settings)
+    public double[] GetParameterValues(int instance, double[] settings) =>
+        GetParameterValues(Campaign.Instances[instance], settings);
+
+    private double[] GetParameterValues(InstanceSpec spec, double[] settings)
     {
         WorkBudget.Check();
-        var spec = Campaign.Instances[instance];
         var values = spec.Values;
         foreach (var (position, axis) in _membersByOwner?[spec.Name] ?? _members)
         {
@@ -296,11 +298,15 @@ public sealed class ScenarioPlan
     /// <param name="instance">Index of the attack.</param>
     /// <param name="settings">The cell's settings.</param>
     /// <param name="times">The cell's stress schedule.</param>
-    public (double[] Values, double Onset) GetAttackParameters(int instance, double[] settings, StressTimes times)
+    public (double[] Values, double Onset) GetAttackParameters(int instance, double[] settings, StressTimes times) =>
+        GetAttackParameters(Campaign.Instances[instance], settings, times);
+
+    /// <summary>Returns the same for an attack of the campaign whose declared values may have been replaced.</summary>
+    internal (double[] Values, double Onset) GetAttackParameters(
+        InstanceSpec spec, double[] settings, StressTimes times)
     {
-        var spec = Campaign.Instances[instance];
         var timing = times.Of(spec.Name);
-        var values = GetParameterValues(instance, settings);
+        var values = GetParameterValues(spec, settings);
         var scaledValues = values.Zip(spec.Kind.Parameters, (value, parameter) =>
             parameter is { Role: ParameterRole.Resource, Unit: not null } && value is not Quantity.None
                 ? Math.Min(value * timing.Severity, parameter.High)
