@@ -101,7 +101,12 @@ internal sealed class EstimateCoder(int resultBytes)
         {
             var tag = tags.ReadByte();
             var length = tag == RepeatTag ? 0 : tag % Lengths;
-            var bits = tag == RepeatTag ? ReadRepeat(tags) : ReadPredicted(tag, Predict(field), differences);
+            var bits = tag switch
+            {
+                UnchangedTag => GetEarlierBits(_previousResultLength),
+                RepeatTag => ReadRepeat(tags),
+                _ => ReadPredicted(tag, Predict(field), differences),
+            };
             BinaryPrimitives.WriteInt64LittleEndian(estimate[(field * sizeof(long))..], bits);
             Remember(bits, field, length);
         }

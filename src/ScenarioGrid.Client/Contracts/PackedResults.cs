@@ -190,6 +190,11 @@ public static class PackedResults
     /// </summary>
     private static byte[] Transpose(byte[][] results)
     {
+        if (results is [var only])
+        {
+            return only;
+        }
+
         var transposed = new byte[results.Sum(r => r.Length)];
         var next = 0;
         for (var offset = 0; next < transposed.Length; offset++)

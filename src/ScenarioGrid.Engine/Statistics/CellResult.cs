@@ -195,9 +195,14 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         var bytes = new byte[8 + PathValues.Count * PathValues[0].Length * sizeof(double)];
         BinaryPrimitives.WriteInt32LittleEndian(bytes, PathValues.Count);
         BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(4), PathValues[0].Length);
-        foreach (var (index, value) in PathValues.SelectMany(column => column).Index())
+        var offset = 8;
+        foreach (var column in PathValues)
         {
-            BinaryPrimitives.WriteDoubleLittleEndian(bytes.AsSpan(8 + index * sizeof(double)), NormaliseNaN(value));
+            foreach (var value in column)
+            {
+                BinaryPrimitives.WriteDoubleLittleEndian(bytes.AsSpan(offset), NormaliseNaN(value));
+                offset += sizeof(double);
+            }
         }
 
         return bytes;
@@ -213,13 +218,17 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
             throw new InvalidDataException($"the result of cell {cell} is truncated");
         }
 
-        var values = new double[columns * paths];
-        for (var i = 0; i < values.Length; i++, from = from[sizeof(double)..])
+        var values = new double[columns][];
+        for (var column = 0; column < columns; column++)
         {
-            values[i] = BinaryPrimitives.ReadDoubleLittleEndian(from);
+            values[column] = new double[paths];
+            for (var path = 0; path < paths; path++, from = from[sizeof(double)..])
+            {
+                values[column][path] = BinaryPrimitives.ReadDoubleLittleEndian(from);
+            }
         }
 
-        return [.. values.Chunk(paths)];
+        return values;
     }
 
     private static float[][] ReadResiduals(long cell, ref ReadOnlySpan<byte> from)

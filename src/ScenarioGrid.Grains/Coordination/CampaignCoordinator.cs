@@ -33,6 +33,9 @@ internal enum CoordinatorExit
 /// <param name="storage">The grain's storage, or null if campaigns do not outlive this process.</param>
 internal sealed class CampaignCoordinator(string key, CoordinatorServices services, IStorage<ScheduleState>? storage)
 {
+    /// <summary>The number of workers from which the end of a campaign is worth some extra work (assumed).</summary>
+    private const int MinWorkersForWarmUp = 8;
+
     /// <summary>The interval at which deadlines, membership and the stored campaign are checked.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan MaxWaitForTasks = TimeSpan.FromMilliseconds(750);
@@ -248,7 +251,23 @@ internal sealed class CampaignCoordinator(string key, CoordinatorServices servic
 
         _cases.Deliver();
         await _lifecycle.AdvanceAsync();
+        PrepareCompletion(stop);
         _ledger.CloseUnusedShards();
+    }
+
+    /// <summary>Starts the work that need not wait for the last result. All changes must be stored.</summary>
+    private void PrepareCompletion(CancellationToken stop)
+    {
+        var shards = _ledger.FilledShards;
+        if (shards > 0 && _writer.Campaign.State == CampaignState.Running)
+        {
+            services.Audit.EvaluateEarly(_writer.Campaign, shards, services.Runtime, stop);
+        }
+
+        if (shards > 0 && _cases.Workers >= MinWorkersForWarmUp)
+        {
+            services.Audit.WarmUpReports(_writer.Campaign);
+        }
     }
 
     private async Task ApplyAsync(PendingReport[] reports, PendingTake[] takes, bool isCheckDue)

@@ -2,10 +2,12 @@ using System.Text;
 using Microsoft.Extensions.Logging;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
+using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.Execution;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Grains.Liveness;
@@ -14,6 +16,10 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Grains.Coordination;
 
 /// <summary>The final pass over a campaign: it checks every stored result against its hash, and then decides.</summary>
+/// <remarks>
+/// The shards of a long sweep are evaluated as they fill. The final pass then only checks that their stored bytes and
+/// hashes are unchanged, and otherwise starts from the first shard.
+/// </remarks>
 /// <param name="store">The job store, which is only read.</param>
 /// <param name="plans">The silo's plans.</param>
 /// <param name="decisions">Does the work after the sweep, or null to judge the sweep alone.</param>
@@ -25,6 +31,27 @@ internal sealed class CompletionAudit(
     RecordStore? records = null, ILogger<CompletionAudit>? log = null)
 {
     private const string WaitingStep = "waiting for memory";
+    private const int SampleCells = 8;
+
+    /// <summary>The audits of running sweeps, which may keep a 16th of the process's memory.</summary>
+    private readonly EarlyAudits _early = new(
+        campaign => BeginAsync(store, plans, decisions, campaign), GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16);
+
+    private bool _hasWarmedUp;
+
+    /// <inheritdoc cref="EarlyAudits.Advance"/>
+    public void EvaluateEarly(CampaignRecord campaign, int shards, IClusterRuntime runtime, CancellationToken stop) =>
+        _early.Advance(campaign, shards, runtime, stop);
+
+    /// <summary>Starts to render and discard the reports of a campaign's first results, once in a process.</summary>
+    /// <remarks>The first reports of a process take five times as long as later ones, because of compilation.</remarks>
+    public void WarmUpReports(CampaignRecord campaign)
+    {
+        if (HasRecord(campaign) && !Interlocked.Exchange(ref _hasWarmedUp, true))
+        {
+            Task.Run(() => RenderSampleAsync(campaign)).Ignore();
+        }
+    }
 
     /// <summary>Audits a campaign whose cells all have a result.</summary>
     /// <param name="campaign">The campaign.</param>
@@ -35,61 +62,43 @@ internal sealed class CompletionAudit(
     public async Task<AuditOutcome> RunAsync(
         CampaignRecord campaign, IReadOnlySet<string> faultySilos, ICaseQueue cases, CancellationToken stop)
     {
-        var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
-        var keptBytes = decision?.ShortlistBytes ?? 0;
+        using var fresh = await BeginAsync(store, plans, decisions, campaign);
         var step = cases.Step;
 
-        Task<AuditOutcome> StartAsync()
+        async Task<AuditOutcome> StartAsync()
         {
             cases.Step = step;
-            return AuditAsync(campaign, faultySilos, decision, cases, stop);
+            using var audit = await TakeCurrentAsync(campaign, faultySilos, stop) ?? fresh;
+            await audit.AdvanceAsync(Shard.CountShards(campaign.Cells), faultySilos, stop);
+            var outcome = audit.GetOutcome();
+            return audit.Decision is { } decision && outcome.Invalid.Count == 0
+                ? await DecideAsync(campaign, faultySilos.Count, decision, outcome, cases, stop)
+                : outcome;
         }
 
         cases.Step = WaitingStep;
-        return await (memory?.RunAsync(campaign.Owner, keptBytes, StartAsync, stop) ?? StartAsync());
+        return await (memory?.RunAsync(campaign.Owner, fresh.KeptBytes, StartAsync, stop) ?? StartAsync());
     }
 
-    private async Task<AuditOutcome> AuditAsync(
-        CampaignRecord campaign, IReadOnlySet<string> faultySilos, SweepDecision? decision, ICaseQueue cases,
-        CancellationToken stop)
+    private static async Task<SweepAudit> BeginAsync(
+        IJobStore store, PlanCache plans, IDecisionService? decisions, CampaignRecord campaign)
     {
-        using var hash = new ResultHash();
-        var reader = new ShardReader(store, campaign);
-        var assessor = await plans.CreateAssessorAsync(campaign);
-        var invalid = new Dictionary<long, CellSet>();
-        var done = 0L;
-        var failed = 0L;
-        for (var shard = 0; shard < Shard.CountShards(campaign.Cells); shard++)
+        var decision = decisions is null ? null : await decisions.BeginAsync(campaign);
+        return new SweepAudit(store, campaign, await plans.CreateAssessorAsync(campaign), decision);
+    }
+
+    /// <summary>Returns the audit that began during the sweep, or null if there is none that still holds.</summary>
+    private async Task<SweepAudit?> TakeCurrentAsync(
+        CampaignRecord campaign, IReadOnlySet<string> faultySilos, CancellationToken stop)
+    {
+        var early = await _early.TakeAsync(campaign);
+        if (early is null || await early.IsCurrentAsync(faultySilos, stop))
         {
-            stop.ThrowIfCancellationRequested();
-            var record = (await reader.ReadRecordsAsync(shard))[0];
-            done += record.Done.Count;
-            failed += record.Failed.Count;
-            foreach (var (index, result) in (await reader.ReadResultsAsync(shard)).Index())
-            {
-                if (record.IsValid(index, result, faultySilos))
-                {
-                    hash.Add(result!);
-                    assessor.Add(result!);
-                    decision?.Add(result!);
-                }
-                else
-                {
-                    invalid.TryAdd(shard, new CellSet());
-                    invalid[shard].Add(index);
-                }
-            }
+            return early;
         }
 
-        // Disputes can arise after the audit, so CampaignStatus applies them whenever the status is read.
-        var assessment = assessor.Assess(isFinished: true, disputedCells: 0);
-        var outcome = new AuditOutcome(invalid, done, failed, hash.ToString(), assessment, assessor.HasLimits);
-        if (decision is null || invalid.Count > 0)
-        {
-            return outcome;
-        }
-
-        return await DecideAsync(campaign, faultySilos.Count, decision, outcome, cases, stop);
+        early.Dispose();
+        return null;
     }
 
     private async Task<AuditOutcome> DecideAsync(
@@ -112,7 +121,7 @@ internal sealed class CompletionAudit(
             Map = map,
             Evidence = DecisionFormat.Write(evidence, outcome.Hash),
         };
-        if (records is null || campaign.Size.RecordBytes == 0)
+        if (!HasRecord(campaign))
         {
             return outcome;
         }
@@ -120,23 +129,43 @@ internal sealed class CompletionAudit(
         cases.Step = WorkMeter.Report;
         var plan = await plans.GetAsync(campaign.Id, campaign.ContentHash);
         var record = await Task.Factory.StartNew(
-            () => Render(campaign, plan.Campaign, decision, outcome), stop, TaskCreationOptions.LongRunning,
+            () => TryRender(campaign, plan.Campaign, decision, outcome), stop, TaskCreationOptions.LongRunning,
             TaskScheduler.Default);
-        return outcome with { Record = record is null ? [] : await records.PrepareAsync(campaign.Id, record) };
+        return outcome with { Record = record is null ? [] : await records!.PrepareAsync(campaign.Id, record) };
     }
 
     /// <summary>Renders the record from the evidence as it is stored, as a local run does.</summary>
-    private byte[]? Render(CampaignRecord record, Campaign campaign, SweepDecision decision, AuditOutcome audit)
+    private static byte[] Render(CampaignRecord record, Campaign campaign, SweepDecision decision, AuditOutcome audit)
+    {
+        var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text));
+        var provenance = new Provenance(
+            record.Id.Split('@')[0], EngineVersion.Extract(record.Engine), inputHash, audit.Hash, "cluster");
+        var evidence = DecisionFormat.Read(audit.Evidence!, audit.Hash)!;
+        var outcome = StoredRun.Complete(decision, evidence, audit.Assessment, provenance);
+        return RecordStore.Complete(
+            campaign, record.Engine, outcome with { Map = StoredMap.Read(audit.Map ?? [], audit.Hash) });
+    }
+
+    private bool HasRecord(CampaignRecord campaign) => records is not null && campaign.Size.RecordBytes > 0;
+
+    private async Task RenderSampleAsync(CampaignRecord record)
+    {
+        var campaign = (await plans.GetAsync(record.Id, record.ContentHash)).Campaign;
+        var stored = await new ShardReader(store, record).ReadResultsAsync(shard: 0);
+        CellResult[] results = [.. stored.OfType<CellResult>().Take(SampleCells)];
+        var hash = CellResult.Hash(results);
+        var decision = SweepDecision.Create(campaign, results);
+        var evidence = DecisionEvidence.None.WithResults(results);
+        var assessment = decision.Assess(evidence, isFinished: true, disputedCells: 0);
+        var audit = new AuditOutcome(new Dictionary<long, CellSet>(), results.Length, 0, hash, assessment, false);
+        Render(record, campaign, decision, audit with { Evidence = DecisionFormat.Write(evidence, hash) });
+    }
+
+    private byte[]? TryRender(CampaignRecord record, Campaign campaign, SweepDecision decision, AuditOutcome audit)
     {
         try
         {
-            var inputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text));
-            var provenance = new Provenance(
-                record.Id.Split('@')[0], EngineVersion.Extract(record.Engine), inputHash, audit.Hash, "cluster");
-            var evidence = DecisionFormat.Read(audit.Evidence!, audit.Hash)!;
-            var outcome = StoredRun.Complete(decision, evidence, audit.Assessment, provenance);
-            return RecordStore.Complete(
-                campaign, record.Engine, outcome with { Map = StoredMap.Read(audit.Map ?? [], audit.Hash) });
+            return Render(record, campaign, decision, audit);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

@@ -73,6 +73,10 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
     /// <summary>The number of cells without a result.</summary>
     public long OpenCells => Math.Max(0, writer.Campaign.Cells - writer.GetCounter(CounterNames.Done));
 
+    /// <summary>The number of shards from the first whose cells all have a result.</summary>
+    public int FilledShards => (int)Shards.Where(shard => !shard.IsCase && shard.Record.Done.Count < shard.Record.Count)
+        .Select(shard => shard.Number).Append(_nextShard).Min();
+
     /// <summary>True if every cell has a result, which may still await its verification.</summary>
     public bool HasAllCells =>
         _nextShard == _shardCount && Shards.All(shard => shard.IsCase || shard.Record.Open.Count == 0);
