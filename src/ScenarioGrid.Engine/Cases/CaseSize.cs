@@ -25,6 +25,9 @@ internal sealed record CaseSize(PathRange Paths, int Ticks)
     /// <summary>The range size if nothing is gained by dividing the case.</summary>
     public int DefaultRangePaths { get; init; } = Whole;
 
+    /// <summary>Returns true if a range size divides a case that one worker would otherwise complete.</summary>
+    public bool AddsJoin(int rangePaths) => DefaultRangePaths == Whole && Divide(rangePaths).Skip(1).Any();
+
     /// <summary>Returns the ranges of a size. They end at its multiples, so that they consist of whole blocks.
     /// </summary>
     public IEnumerable<PathRange> Divide(int rangePaths)

@@ -22,7 +22,7 @@ internal sealed class StoredDivision(FencedWriter writer, IJobStore store)
     private readonly SortedSet<long> _cells = [];
 
     /// <summary>The divided cells, including those that have a result.</summary>
-    public IReadOnlyCollection<long> Cells => _cells;
+    public IReadOnlySet<long> Cells => _cells;
 
     private string Key => StoreKeys.Division(writer.Campaign.Id);
 

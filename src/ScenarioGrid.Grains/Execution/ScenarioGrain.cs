@@ -79,7 +79,8 @@ internal sealed class ScenarioGrain(
         var seconds = await RunTimeSliceAsync(runner);
         var sources = _values?.EndTimeSlice();
         var pathTicks = runner.PathTicks - before;
-        if (assignment.MayBeDivided && before == 0 && !runner.IsDone && division.IsExpensive(_plan, seconds, pathTicks))
+        if (assignment.MayBeDivided && before == 0 && !runner.IsDone && division.IsExpensive(_plan, seconds, pathTicks)
+            && division.AreJoinsAffordable(_plan, seconds / pathTicks))
         {
             _assignment = null;
             DropRunner();
