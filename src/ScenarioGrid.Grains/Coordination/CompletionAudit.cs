@@ -33,9 +33,9 @@ internal sealed class CompletionAudit(
     private const string WaitingStep = "waiting for memory";
     private const int SampleCells = 8;
 
-    /// <summary>The audits of running sweeps, which may keep a 16th of the process's memory.</summary>
+    /// <summary>The audits of running sweeps, which may keep a 32nd of the process's memory.</summary>
     private readonly EarlyAudits _early = new(
-        campaign => BeginAsync(store, plans, decisions, campaign), GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 16);
+        campaign => BeginAsync(store, plans, decisions, campaign), GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 32);
 
     private bool _hasWarmedUp;
 

@@ -45,7 +45,7 @@ internal sealed class DividedCells(
         }
 
         // The shards decide, because the counters still include any results that the store has lost.
-        if (ledger.Division.Cells.Count > 0 && !ledger.HasAllCells)
+        if (ledger.Division.Cells.Count > 0)
         {
             ledger.ShardsWithWork.Where(shard => !shard.IsCase).ToList().ForEach(shard => Hold(shard, stop));
         }
@@ -54,6 +54,8 @@ internal sealed class DividedCells(
     /// <summary>Keeps the open divided cells of a shard from the workers, and starts as many as have room.</summary>
     private void Hold(OpenShard shard, CancellationToken stop)
     {
+        // A duplicate of a cell can end while that cell waits, and may then need verification.
+        shard.Divided.Indices.Where(shard.Record.Done.Contains).ToList().ForEach(shard.Divided.Remove);
         foreach (var index in shard.Record.Open.Indices.Where(i => ledger.Division.Cells.Contains(shard.GetCell(i))))
         {
             // The shard may have been closed and read again since the join began.
