@@ -181,7 +181,7 @@ public sealed record RunManifest
         InputHash = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(campaign.Text)),
         Tables = RunTable.List(RunInputs.From(campaign), campaign),
         Machine = origin is null ? RunFolder.MachineText : $"cluster {origin.Cluster}",
-        Cluster = origin is { CanBeFetched: true } ? origin.Cluster : null,
+        Cluster = origin?.Cluster,
         State = "running",
         Attempts = [RunAttempt.Start(nowUtc, 0)],
     };

@@ -60,14 +60,17 @@ public sealed class ReverseStressTest
     /// <summary>
     /// Finds the breaking points, and also evaluates the stress cases and challenges a pass, so that
     /// the configuration gets the status that a run would give it. The search alone omits cases that cannot be scaled,
-    /// such as another model. The challenge runs on the cluster if one is given, and otherwise in this process.
+    /// such as another model.
     /// </summary>
+    /// <param name="campaign">The campaign.</param>
+    /// <param name="cell">The cell of the configuration, or null for the scenario without its sweep.</param>
+    /// <param name="host">The workers.</param>
     /// <inheritdoc cref="RunAsync"/>
-    public static async Task<ReverseStressResult?> RunAndAssessAsync(
-        Campaign campaign, long? cell, RoundRunner runRound, Action<ReverseStressProgress>? progress = null,
-        FollowUpRunner? cluster = null, ParallelOptions? options = null)
+    public static async Task<ReverseStressResult?> RunAndAssessAsync(Campaign campaign, long? cell, SearchHost host)
     {
-        var result = await RunAsync(campaign, cell, runRound, progress);
+        var directions = StressDirection.FromCampaign(campaign);
+        var result = await RunAsync(
+            campaign, cell, host.RunRoundAsync, progress => host.Log?.AddBrackets(directions, progress));
         if (result is null)
         {
             return null;
@@ -75,27 +78,10 @@ public sealed class ReverseStressTest
 
         var evaluated = cell is null ? campaign.WithoutSweep() : campaign.WithAllCells().WithoutRacing();
         var number = cell is { } position ? campaign.Sweep.Only?[(int)position] ?? position : 0;
-        var results = await runRound(evaluated, [number], SearchPhase.RequiredStressCases);
-        options ??= new ParallelOptions();
-        var evidence = cluster is null
-            ? GatherEvidence(evaluated, results[0], new LocalCaseRunner(evaluated, options), options.CancellationToken)
-            : await cluster(evaluated, [number], FollowUp.Assessment);
+        var results = await host.RunRoundAsync(evaluated, [number], SearchPhase.RequiredStressCases);
+        var evidence = GatherEvidence(evaluated, results[0], host.CreateRunner(evaluated), host.Stop);
         var state = new DecisionState(evaluated with { Current = number }, results, evidence);
         return result with { Assessment = RunAssessor.AssessOnlyCell(state) };
-    }
-
-    /// <summary>Checks the time step of one configuration, and challenges the configuration if it passes.</summary>
-    internal static DecisionEvidence GatherEvidence(
-        Campaign campaign, CellResult result, ICaseRunner runner, CancellationToken stop)
-    {
-        var state = new DecisionState(campaign with { Current = result.Cell }, [result], DecisionEvidence.None);
-        if (state.Frontier.Cells is [{ MeetsLimits: true }])
-        {
-            IDecisionStep[] steps = [new TacticStep(), .. DecisionProcess.CreateCheckSteps()];
-            state = DecisionProcess.Apply(steps, state, runner, stop);
-        }
-
-        return DecisionProcess.CheckTimeStep(state, runner);
     }
 
     /// <summary>Returns the value of every scalable uncertainty, given the severity in each direction.</summary>
@@ -106,6 +92,20 @@ public sealed class ReverseStressTest
             direction.Inputs.Select(input => (input.Axis, input.BaseValue, Change: severities[index] * input.Step)));
         return moves.GroupBy(move => move.Axis.Name)
             .Select(same => new AxisValue(same.First().Axis, same.First().BaseValue + same.Sum(move => move.Change)));
+    }
+
+    /// <summary>Checks the time step of one configuration, and challenges the configuration if it passes.</summary>
+    private static DecisionEvidence GatherEvidence(
+        Campaign campaign, CellResult result, ICaseRunner runner, CancellationToken stop)
+    {
+        var state = new DecisionState(campaign with { Current = result.Cell }, [result], DecisionEvidence.None);
+        if (state.Frontier.Cells is [{ MeetsLimits: true }])
+        {
+            IDecisionStep[] steps = [new TacticStep(), .. DecisionProcess.CreateCheckSteps()];
+            state = DecisionProcess.Apply(steps, state, runner, stop);
+        }
+
+        return DecisionProcess.CheckTimeStep(state, runner);
     }
 
     private static RunAssessment Assess(Campaign campaign, CellResult result)

@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
-using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Statistics;
 
@@ -11,7 +10,11 @@ namespace ScenarioGrid.Analysis.Search;
 /// <summary>The result of a <see cref="RobustSearch"/>.</summary>
 /// <param name="Campaign">The campaign, with any stress cases that the search added.</param>
 /// <param name="Results">The results of the cells that were run with all paths, in cell order.</param>
-public sealed record RobustSearchResult(Campaign Campaign, IReadOnlyCollection<CellResult> Results);
+public sealed record RobustSearchResult(Campaign Campaign, IReadOnlyCollection<CellResult> Results)
+{
+    /// <summary>Returns the campaign whose sweep has only the cells of the results.</summary>
+    public Campaign CreateSweep() => Campaign.WithOnlyCells(Results.Select(result => result.Cell));
+}
 
 /// <summary>An <see cref="AdaptiveSearch"/> whose recommendation must survive a reverse stress test.</summary>
 /// <remarks>
@@ -42,18 +45,15 @@ public static class RobustSearch
 
     /// <summary>Searches the sweep of a campaign for the configuration to recommend.</summary>
     /// <param name="campaign">A campaign with objectives or limits, and a sweep.</param>
-    /// <param name="runRound">Runs the rounds of the search.</param>
-    /// <param name="options">The workers and the cancellation token for the search of attackers' tactics.</param>
-    /// <param name="cluster">Searches the tactics on a cluster. With null, they are searched in this process.</param>
-    public static async Task<RobustSearchResult> RunAsync(
-        Campaign campaign, RoundRunner runRound, ParallelOptions options, FollowUpRunner? cluster = null)
+    /// <param name="host">The workers.</param>
+    public static async Task<RobustSearchResult> RunAsync(Campaign campaign, SearchHost host)
     {
         var addedCases = new List<AxisValue[]>();
         while (true)
         {
-            var found = await SearchOnceAsync(campaign, runRound, options, cluster);
+            var found = await SearchOnceAsync(campaign, host);
             var mayAdd = MayAddStressCases(campaign) && addedCases.Count < MaxAddedCases;
-            var test = mayAdd ? await TestRecommendationAsync(found, runRound) : null;
+            var test = mayAdd ? await TestRecommendationAsync(found, host.RunRoundAsync) : null;
             if (test is not { Nearest.Evaluation.Severities: { } severities }
                 || test.UnscaledUncertainties.Count() == campaign.StressCases.Axes.Count
                 || severities.Any(severity => severity > 1))
@@ -67,63 +67,38 @@ public static class RobustSearch
     }
 
     /// <summary>Returns true if the campaign has the combined worst case, so combined stresses must pass.</summary>
-    public static bool MayAddStressCases(Campaign campaign) =>
+    private static bool MayAddStressCases(Campaign campaign) =>
         campaign.StressCases.All.Any(stressCase => stressCase.Settings is null);
 
-    /// <summary>Creates the attackers' challenge of a growing set of results. It keeps its evidence.</summary>
-    internal static Func<IReadOnlyList<CellResult>, DecisionEvidence> CreateChallenge(
-        Campaign campaign, ICaseRunner runner, CancellationToken stop)
-    {
-        var steps = DecisionProcess.CreateVerdictSteps();
-        var evidence = DecisionEvidence.None;
-        return results =>
-        {
-            evidence = DecisionProcess.Apply(steps, new(campaign, results, evidence), runner, stop).Evidence;
-            return evidence;
-        };
-    }
-
-    /// <summary>Returns the <see cref="AdaptiveSearch.Challenge"/> in this process or on a cluster.</summary>
-    internal static Func<IReadOnlyList<CellResult>, Task<DecisionState>>? ChooseChallenge(
-        Campaign campaign, ParallelOptions options, FollowUpRunner? cluster)
+    /// <summary>Creates the <see cref="AdaptiveSearch.Challenge"/>. Each call builds on the earlier evidence.</summary>
+    private static Func<IReadOnlyList<CellResult>, Task<DecisionState>>? CreateChallenge(
+        Campaign campaign, SearchHost host)
     {
         if (campaign.Limits.Count == 0 || campaign.Instances.All(s => s.Kind.Tactics.Count <= s.PinnedTactics.Count))
         {
             return null;
         }
 
-        var open = campaign.WithoutProposal();
-        if (cluster is null)
+        var runner = host.CreateRunner(campaign);
+        var steps = DecisionProcess.CreateVerdictSteps();
+        var evidence = DecisionEvidence.None;
+        return results =>
         {
-            var challenge = CreateChallenge(open, new LocalCaseRunner(open, options), options.CancellationToken);
-            return results => Task.FromResult(new DecisionState(open, results, challenge(results)));
-        }
-
-        var stages = new SortedDictionary<long, int>();
-        return async results =>
-        {
-            var stage = stages.Values.Distinct().Count();
-            foreach (var result in results)
-            {
-                stages.TryAdd(result.Cell, stage);
-            }
-
-            var evidence = await cluster(campaign, [.. stages.Keys], FollowUp.FormatChallenge([.. stages.Values]));
-            return new DecisionState(open, results, evidence);
+            evidence = DecisionProcess.Apply(steps, new(campaign, results, evidence), runner, host.Stop).Evidence;
+            return Task.FromResult(new DecisionState(campaign, results, evidence));
         };
     }
 
-    private static async Task<RobustSearchResult> SearchOnceAsync(
-        Campaign campaign, RoundRunner runRound, ParallelOptions options, FollowUpRunner? cluster)
+    private static async Task<RobustSearchResult> SearchOnceAsync(Campaign campaign, SearchHost host)
     {
         var screening = campaign.WithPaths(AdaptiveSearch.GetScreeningPaths(campaign));
 
         // The search looks for the best configuration, whereas a run with a proposal judges only that.
         var open = campaign.WithoutProposal();
         var search = new AdaptiveSearch(open, (cells, isScreening, phase) =>
-            runRound(isScreening ? screening : campaign, cells, phase))
+            host.RunRoundAsync(isScreening ? screening : campaign, cells, phase))
         {
-            Challenge = ChooseChallenge(campaign, options, cluster),
+            Challenge = CreateChallenge(open, host),
         };
         return new RobustSearchResult(campaign, await search.RunAsync());
     }

@@ -5,20 +5,16 @@ using ScenarioGrid.Kernel.Components;
 
 namespace ScenarioGrid.Cli.Search;
 
-/// <summary>The place where a search computes its cells: a cluster, or the silo inside this process.</summary>
+/// <summary>The place where a backtest computes its campaigns: a cluster, or the silo inside this process.</summary>
 /// <param name="Cluster">The grid's API, the caller and the address.</param>
-/// <param name="CleanupClient">A client that still works after the search was interrupted.</param>
 /// <param name="Embedded">The silo inside this process; null for a cluster.</param>
-internal sealed record SearchGrid(RemoteCluster Cluster, CampaignClient CleanupClient, EmbeddedGrid? Embedded)
+internal sealed record SearchGrid(RemoteCluster Cluster, EmbeddedGrid? Embedded)
 {
-    /// <summary>Creates the grid of a search on a cluster.</summary>
+    /// <summary>Creates the grid of a cluster.</summary>
     public static SearchGrid FromCluster(GridClient link, ComponentCatalog catalog) =>
-        new(link.ToRemoteCluster(catalog), link.CleanupClient, null);
+        new(link.ToRemoteCluster(catalog), null);
 
-    /// <summary>Creates the grid of a search in this process.</summary>
-    public static SearchGrid FromEmbedded(EmbeddedGrid grid, ComponentCatalog catalog)
-    {
-        var cluster = new RemoteCluster(grid.Service, Caller.Local, "this machine", catalog);
-        return new SearchGrid(cluster, cluster.Client, grid);
-    }
+    /// <summary>Creates the grid of a silo in this process.</summary>
+    public static SearchGrid FromEmbedded(EmbeddedGrid grid, ComponentCatalog catalog) =>
+        new(new RemoteCluster(grid.Service, Caller.Local, "this machine", catalog), grid);
 }

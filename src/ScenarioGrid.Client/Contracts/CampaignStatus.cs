@@ -87,6 +87,9 @@ public sealed record CampaignStatus(
     /// </summary>
     public long DisputedCells => Counts.GetValueOrDefault(CounterNames.Disputed);
 
+    /// <summary>True for a reverse stress test, and for a search of a sweep until it has chosen its cells.</summary>
+    public bool IsSearch => Cells == 0;
+
     /// <summary>True if the campaign is completed or cancelled.</summary>
     public bool HasEnded => State is CampaignState.Completed or CampaignState.Cancelled;
 
@@ -111,7 +114,8 @@ public sealed record CampaignStatus(
         }
 
         var cases = Counts.GetValueOrDefault(CounterNames.Cases);
-        var finished = cases > 0 ? FormattableString.Invariant($", {cases} finished after the sweep") : "";
+        var since = IsSearch ? "" : " after the sweep";
+        var finished = cases > 0 ? FormattableString.Invariant($", {cases} finished{since}") : "";
         return FormattableString.Invariant($"{tasks.Step}: {tasks.Running} running, {tasks.Ready} ready{finished}");
     }
 }

@@ -33,9 +33,9 @@ public sealed record CampaignSubmission(
     [property: Id(3)] Priority Priority = Priority.Normal, [property: Id(4)] string? Id = null)
 {
     /// <summary>
-    /// The work that follows the sweep, or null for the decision. A caller that makes its own decision names one of
-    /// <see cref="Analysis.Search.FollowUp"/>, such as "none". The status of the campaign then rests on the sweep
-    /// alone: it ignores attackers' tactics and the time step.
+    /// The work instead of the sweep and its decision, or null. With <see cref="Analysis.Search.FollowUp.None"/>, the
+    /// status rests on the sweep alone: it ignores attackers' tactics and the time step. The name of a
+    /// <see cref="Analysis.Search.SearchRequest"/> makes the campaign a search.
     /// </summary>
     [Id(6)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

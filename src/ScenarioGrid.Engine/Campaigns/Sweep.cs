@@ -64,6 +64,23 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
         return this with { ExtraCells = [.. ExtraCells, .. cells], Only = Only?.Concat(numbers).ToArray() };
     }
 
+    /// <summary>Returns the sweep with only some of its cells, and the new number of the current configuration.</summary>
+    /// <param name="cells">The cell numbers, in ascending order.</param>
+    /// <param name="current">The cell of the current configuration, or null.</param>
+    internal (Sweep Sweep, long? Current) Restrict(long[] cells, long? current)
+    {
+        long? Renumber(long? cell) =>
+            cell is { } old && Array.BinarySearch(cells, old) is >= 0 and var index ? index : null;
+        var kept = Presets.Where(preset => Renumber(preset.Cell) is not null);
+        var restricted = this with
+        {
+            Only = Array.ConvertAll(cells, cell => Only?[(int)cell] ?? cell),
+            OmitsProposal = OmitsProposal || Presets.Except(kept).Any(preset => preset.IsProposal),
+            Presets = [.. kept.Select(preset => preset with { Cell = Renumber(preset.Cell)!.Value })],
+        };
+        return (restricted, Renumber(current));
+    }
+
     /// <summary>Returns the display name of a cell that is a preset or the current configuration, or null.</summary>
     public string? GetCellName(long cell, long? current) => (GetPresetLabel(cell), current == cell) switch
     {

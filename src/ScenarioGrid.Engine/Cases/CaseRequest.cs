@@ -115,6 +115,26 @@ public sealed record CaseRequest(double[] Settings, int Paths)
     /// </summary>
     public int? ValuesFrom { get; init; }
 
+    /// <summary>The cell that is evaluated as in the sweep, with all its stress cases, or null for a single case.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long? Cell { get; init; }
+
+    /// <summary>
+    /// The hash of the text of a campaign that a search has derived from the submitted one, or null. It tells a silo
+    /// which campaign the case belongs to.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Variant { get; init; }
+
+    /// <summary>Creates the request for a cell. Its paths are those of all its cases, and only estimate its work.
+    /// </summary>
+    public static CaseRequest ForCell(Campaign campaign, long cell)
+    {
+        var paths = campaign.Paths * (1L + campaign.StressCases.All.Count);
+        return new CaseRequest([], (int)Math.Min(paths, int.MaxValue)) { Cell = cell };
+    }
+
     /// <summary>Returns the indices of the measures that <see cref="ValuesFrom"/> returns, in order.</summary>
     public int[] GetValueColumns(Campaign campaign)
     {

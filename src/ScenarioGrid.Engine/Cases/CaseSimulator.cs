@@ -28,6 +28,12 @@ public static class CaseSimulator
         Campaign campaign, CaseRequest request, int blockPaths = ScenarioPlan.DefaultBlockPaths,
         SimulationStore? store = null)
     {
+        if (request.Cell is { } cell)
+        {
+            var (sweep, current) = campaign.Sweep.Restrict([cell], campaign.Current);
+            return new ScenarioPlan(campaign with { Sweep = sweep, Current = current }, blockPaths);
+        }
+
         var single = CreateCampaign(campaign, request, store ?? SimulationStore.None, out var probed);
         if (request.Block is { } block)
         {

@@ -46,7 +46,8 @@ internal sealed class DividedCase
         var unknown = _paths with { First = KnownPaths.End };
         return new CaseSize(unknown, Request.Continuation?.EstimateTicks(grid) ?? grid.Count)
         {
-            IsDivisible = Request is { OmitsEstimates: false, Block: not { ScreensMarkets: true } } && columns > 0,
+            IsDivisible = columns > 0
+                && Request is { Cell: null, OmitsEstimates: false, Block: not { ScreensMarkets: true } },
             MaxRangePaths = maxPaths,
             DefaultRangePaths = Request.ValuesFrom is null ? CaseSize.Whole : maxPaths,
         };

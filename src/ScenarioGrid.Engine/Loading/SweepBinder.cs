@@ -91,15 +91,7 @@ internal sealed class SweepBinder(BoundScenario system, KeyReader keys, ValueRea
                 $"only omits {proposal.Cell}, the proposal, so it will not be assessed; add it to the list"));
         }
 
-        long? Renumber(long? cell) =>
-            cell is { } old && Array.BinarySearch(only, old) is >= 0 and var index ? index : null;
-        return (sweep with
-        {
-            Only = only,
-            OmitsProposal = sweep.Presets.Any(preset => preset.IsProposal && Renumber(preset.Cell) is null),
-            Presets = [.. sweep.Presets.Where(p => Renumber(p.Cell) is not null)
-                .Select(p => p with { Cell = Renumber(p.Cell)!.Value })],
-        }, Renumber(current));
+        return sweep.Restrict(only, current);
     }
 
     /// <summary>Reads every setting of a section with its levels.</summary>

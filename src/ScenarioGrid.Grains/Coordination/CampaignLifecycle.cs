@@ -1,13 +1,15 @@
 using Microsoft.Extensions.Logging;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Grains.JobStore;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Coordination;
 
 /// <summary>The phases of a campaign around its sweep: a retry, the audit with the decision, and completion.</summary>
 /// <remarks>
 /// The decision is deterministic and its cases are stored by key. A new coordinator therefore starts it from the
-/// beginning, and computes only the cases that are missing.
+/// beginning, and computes only the cases that are missing. A search has no sweep, and takes the place of the audit.
 /// </remarks>
 internal sealed class CampaignLifecycle(
     ResultLedger ledger, FencedWriter writer, CaseQueue cases, CoordinatorServices services, WakeSignal wake,
@@ -15,7 +17,10 @@ internal sealed class CampaignLifecycle(
 {
     private const string AuditStep = "audit";
 
-    private Task<AuditOutcome>? _audit;
+    private readonly SearchJournal _journal = new(writer, wake);
+
+    /// <summary>The running audit or search. Its result is the action that records its outcome.</summary>
+    private Task<Func<Task>>? _audit;
     private int _auditedRevision;
 
     private CampaignRecord Campaign => writer.Campaign;
@@ -68,6 +73,8 @@ internal sealed class CampaignLifecycle(
     /// <remarks>The audit starts before the cells are verified, and is repeated if one of them proves wrong.</remarks>
     public async Task AdvanceAsync()
     {
+        await _journal.FlushAsync(() => ledger.WriteAsync(GetProgress()));
+
         // The cause of a failure may be a wrong cell, which its replica will reveal.
         static bool BelongsToSweep(OpenShard shard) => !shard.IsCase || shard.IsRangeOfCell;
         if (_audit is { IsFaulted: true } && !ledger.ShardsWithWork.Any(BelongsToSweep))
@@ -77,22 +84,35 @@ internal sealed class CampaignLifecycle(
         }
         else if (_audit is { IsCompleted: true, IsFaulted: false } && ledger.IsComplete)
         {
-            await FinishAuditAsync(await _audit);
+            await FinishAsync(await _audit);
             _audit = null;
             wake.Set();
         }
         else if (_audit is null && ledger.HasAllCells)
         {
-            cases.Step = AuditStep;
+            cases.Step = Campaign.IsSearch ? SearchHost.Step : AuditStep;
             writer.Update(Campaign with { State = CampaignState.Auditing });
             await ledger.WriteAsync(GetProgress());
             _auditedRevision = ledger.Revision;
             var faultySilos = ledger.FaultySilos.ToHashSet();
+            var campaign = Campaign;
             _audit = services.Runtime.RunOutsideGrainAsync(
-                () => services.Audit.RunAsync(Campaign, faultySilos, cases, stop));
+                () => campaign.IsSearch ? SearchAsync(campaign) : AuditAsync(campaign, faultySilos));
             _ = _audit.ContinueWith(
                 _ => wake.Set(), stop, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
         }
+    }
+
+    private async Task<Func<Task>> AuditAsync(CampaignRecord campaign, IReadOnlySet<string> faultySilos)
+    {
+        var outcome = await services.Audit.RunAsync(campaign, faultySilos, cases, stop);
+        return () => FinishAuditAsync(outcome);
+    }
+
+    private async Task<Func<Task>> SearchAsync(CampaignRecord campaign)
+    {
+        var outcome = await services.Searches!.RunAsync(campaign, cases, _journal, stop);
+        return () => FinishSearchAsync(outcome);
     }
 
     /// <summary>Cancels the campaign, unless the audit could succeed when it is repeated.</summary>
@@ -107,15 +127,16 @@ internal sealed class CampaignLifecycle(
         // The failure may only mean that this coordinator was replaced, or that the campaign was removed.
         await ledger.WriteAsync(GetProgress());
         stop.ThrowIfCancellationRequested();
-        var reason = error is GridException
+        var work = Campaign.IsSearch ? "of the search" : "after the sweep";
+        var reason = error is GridException or SearchException
             ? error.Message
-            : $"the simulations after the sweep failed: {error.Message}; repeat them with scenariogrid retry";
+            : $"the simulations {work} failed: {error.Message}; repeat them with scenariogrid retry";
         services.Log.LogError("campaign {Campaign} is cancelled: {Problem}", Campaign.Id, error.ToString());
         writer.Log($"cancelled: {reason}");
         await EndAsync(Campaign with { State = CampaignState.Cancelled, Reason = reason, HasFailedDecision = true });
     }
 
-    private async Task FinishAuditAsync(AuditOutcome audit)
+    private async Task FinishAsync(Func<Task> recordOutcome)
     {
         await ledger.RefreshFaultySilosAsync();
         if (ledger.Revision != _auditedRevision)
@@ -124,6 +145,32 @@ internal sealed class CampaignLifecycle(
             return;
         }
 
+        await recordOutcome();
+    }
+
+    /// <exception cref="CoordinatorReplacedException">The search has become an ordinary campaign.</exception>
+    private async Task FinishSearchAsync(SearchOutcome outcome)
+    {
+        var isUndisputed = await ReleaseCasesAsync();
+        if (isUndisputed && outcome is FoundSweep found)
+        {
+            await SearchSuccessor.WriteAsync(found, writer, services);
+            throw new CoordinatorReplacedException();
+        }
+
+        var ended = Campaign with { State = CampaignState.Completed };
+        if (outcome is StressOutcome test)
+        {
+            writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), test.Report));
+            ended = ended with { ResultHash = RunFolder.ComputeInputHash(test.Report), AuditedReason = test.Reason };
+        }
+
+        writer.Log(isUndisputed ? $"completed: sha256 {ended.ResultHash}" : "completed without a result: DISPUTED");
+        await EndAsync(ended);
+    }
+
+    private async Task FinishAuditAsync(AuditOutcome audit)
+    {
         writer.SetCounter(CounterNames.Done, audit.Done);
         writer.SetCounter(CounterNames.Failed, audit.Failed);
         if (audit.Invalid.Count > 0)
@@ -140,20 +187,12 @@ internal sealed class CampaignLifecycle(
             return;
         }
 
-        await (writer.GetCounter(CounterNames.Disputed) > 0 ? DropUnusedCasesAsync() : Task.CompletedTask);
+        var isUndisputed = await ReleaseCasesAsync();
         if (audit.Evidence is { } evidence)
         {
             writer.Add(new StoreEffect.Put(StoreKeys.Decision(Campaign.Id), evidence));
             writer.Add(new StoreEffect.Put(StoreKeys.Map(Campaign.Id), audit.Map ?? []));
             writer.Add([.. audit.Record]);
-        }
-
-        // After a dispute the cases are kept, so that a retry can settle it.
-        var isUndisputed = writer.GetCounter(CounterNames.Disputed) == 0;
-        if (isUndisputed)
-        {
-            writer.Add(await writer.RetryAsync(new ShardReader(services.Store, Campaign).PrepareDeletionOfCasesAsync));
-            writer.SetCounter(CounterNames.ValueBytes, 0);
         }
 
         writer.Log($"completed: {audit.Done} configurations, {audit.Failed} failed, sha256 {audit.Hash}");
@@ -169,6 +208,20 @@ internal sealed class CampaignLifecycle(
         services.Log.LogInformation(
             "campaign {Campaign} is completed: {Cells} configurations, sha256 {Hash}",
             Campaign.Id, audit.Done, audit.Hash);
+    }
+
+    /// <summary>Deletes the cases with the next write and returns true, unless a retry must settle a dispute.</summary>
+    private async Task<bool> ReleaseCasesAsync()
+    {
+        await (writer.GetCounter(CounterNames.Disputed) > 0 ? DropUnusedCasesAsync() : Task.CompletedTask);
+        if (writer.GetCounter(CounterNames.Disputed) > 0)
+        {
+            return false;
+        }
+
+        writer.Add(await writer.RetryAsync(new ShardReader(services.Store, Campaign).PrepareDeletionOfCasesAsync));
+        writer.SetCounter(CounterNames.ValueBytes, 0);
+        return true;
     }
 
     /// <summary>Ends the disputes over cases that the corrected decision did not ask for.</summary>

@@ -10,4 +10,4 @@ namespace ScenarioGrid.Grains.Coordination;
 internal sealed record CoordinatorServices(
     IJobStore Store, CampaignRepository Campaigns, CompletionAudit Audit, LocalSilo Silo, StoreMonitor Monitor,
     IClusterRuntime Runtime, TimeProvider Time, ILogger<CampaignCoordinator> Log, IDecisionService? Decisions = null,
-    ClusterValues? Values = null);
+    ClusterValues? Values = null, ISearchService? Searches = null);

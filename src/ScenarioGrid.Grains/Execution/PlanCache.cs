@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Text;
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
-using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
@@ -42,14 +42,18 @@ public sealed class PlanCache(
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     internal async Task<ScenarioPlan> GetAsync(PlanReference reference, SimulationStore? store = null)
     {
-        var sweep = await GetAsync(reference.Campaign, reference.ContentHash);
+        var cached = await FindAsync(reference.Campaign, reference.ContentHash);
+        var sweep = cached.Plan;
         if (reference.Case is null)
         {
             return sweep;
         }
 
         var request = CaseRequest.FromJson(reference.Case);
-        return await Task.Run(() => CaseSimulator.CreatePlan(sweep.Campaign, request, sweep.BlockPaths, store));
+        var campaign = request.Variant is { } hash
+            ? await cached.Variants.GetAsync(hash, () => FetchVariantAsync(reference, hash, sweep.Campaign.Tables))
+            : sweep.Campaign;
+        return await Task.Run(() => CaseSimulator.CreatePlan(campaign, request, sweep.BlockPaths, store));
     }
 
     /// <summary>Returns true if the instances of the campaign's scenario are divided among silos.</summary>
@@ -60,7 +64,12 @@ public sealed class PlanCache(
     /// <summary>Returns true if the submitter has asked for the stress map that a local run would compute.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     internal async Task<bool> WantsMapAsync(CampaignRecord campaign) =>
-        (await FindAsync(campaign.Id, campaign.ContentHash)).Submission is { WantsMap: true, FollowUp: null };
+        await GetSubmissionAsync(campaign) is { WantsMap: true, FollowUp: null };
+
+    /// <summary>Returns the submission of a campaign.</summary>
+    /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
+    internal async Task<CampaignSubmission> GetSubmissionAsync(CampaignRecord campaign) =>
+        (await FindAsync(campaign.Id, campaign.ContentHash)).Submission;
 
     /// <summary>Creates the assessor, which derives the verdict of a campaign from its results.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
@@ -70,12 +79,12 @@ public sealed class PlanCache(
         return RunAssessor.Create(plan.Campaign, plan.Cells);
     }
 
-    /// <summary>Creates the work that follows the sweep of a campaign, or returns null if there is none.</summary>
+    /// <summary>Creates the decision of a campaign, or returns null if it was submitted as a sweep only.</summary>
     /// <exception cref="GridException">UNKNOWN_CAMPAIGN, or INVALID with one line per error.</exception>
     public async Task<SweepDecision?> BeginFollowUpAsync(CampaignRecord campaign)
     {
         var (plan, submission) = await FindAsync(campaign.Id, campaign.ContentHash);
-        return FollowUp.Begin(plan.Campaign, submission.FollowUp);
+        return submission.FollowUp is null ? new SweepDecision(plan.Campaign) : null;
     }
 
     /// <summary>Adds the plan that was built when a campaign was submitted to this silo.</summary>
@@ -105,13 +114,8 @@ public sealed class PlanCache(
             return localPlan;
         }
 
-        var diagnostics = new DiagnosticBag();
         var tables = await repository.Tables.LoadAsync(owner, TableReferences.Find(submission.Text));
-        var campaign = CampaignFile.Read(
-            "campaign", Encoding.UTF8.GetBytes(submission.Text), catalog, diagnostics, tables);
-        var plan = campaign is not null
-            ? new ScenarioPlan(campaign, submission.BlockPaths)
-            : throw new GridException(GridErrorCode.Invalid, diagnostics.ToString());
+        var plan = new ScenarioPlan(Bind(Encoding.UTF8.GetBytes(submission.Text), tables), submission.BlockPaths);
         return MessageSize.Check(plan, submission.IsPartitioned) is { } problem
             ? throw new GridException(GridErrorCode.Invalid, problem)
             : plan;
@@ -146,5 +150,22 @@ public sealed class PlanCache(
         return new CachedPlan(await (queue?.RunAsync(record.Owner, BindAsync) ?? BindAsync()), submission);
     }
 
-    private sealed record CachedPlan(ScenarioPlan Plan, CampaignSubmission Submission);
+    private async Task<Campaign> FetchVariantAsync(PlanReference reference, string hash, TableSet tables)
+    {
+        var text = await repository.ReadVariantAsync(reference.Campaign, hash);
+        Task<Campaign> BindAsync() => Task.FromResult(Bind(text, tables));
+        return await (queue?.RunAsync(reference.Owner!, BindAsync) ?? BindAsync());
+    }
+
+    private Campaign Bind(byte[] text, TableSet tables)
+    {
+        var diagnostics = new DiagnosticBag();
+        return CampaignFile.Read("campaign", text, catalog, diagnostics, tables)
+            ?? throw new GridException(GridErrorCode.Invalid, diagnostics.ToString());
+    }
+
+    private sealed record CachedPlan(ScenarioPlan Plan, CampaignSubmission Submission)
+    {
+        public VariantCache Variants { get; } = new();
+    }
 }

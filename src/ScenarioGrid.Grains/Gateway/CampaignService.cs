@@ -218,15 +218,14 @@ internal sealed class CampaignService(
         }
     }
 
-    /// <summary>Checks the work that is to follow the sweep, and returns true if there is any.</summary>
-    private static bool CheckFollowUp(ScenarioPlan plan, string? followUp)
+    /// <summary>Checks the work that a campaign is submitted for, and returns true if it is a search.</summary>
+    private static bool CheckSearch(ScenarioPlan plan, string? followUp)
     {
-        CheckSize(followUp ?? "");
         try
         {
-            return FollowUp.Begin(plan.Campaign, followUp) is not null;
+            return SearchRequest.Parse(plan.Campaign, followUp) is not null;
         }
-        catch (Exception e) when (e is FormatException or CampaignException)
+        catch (FormatException e)
         {
             throw new GridException(GridErrorCode.Invalid, e.Message);
         }
@@ -258,8 +257,11 @@ internal sealed class CampaignService(
                 throw new GridException(GridErrorCode.Invalid, problem) { Shortage = Shortage.WorkerMemory };
             }
 
-            var size = CellSize.From(plan, hasCases: CheckFollowUp(plan, submission.FollowUp));
-            if (await GuardAsync(() => campaigns.NeedsMeasuredSizeAsync(size, plan.Cells.Count)))
+            var isSearch = CheckSearch(plan, submission.FollowUp);
+            var cells = isSearch ? 0 : plan.Cells.Count;
+            var size = CellSize.From(plan, hasCases: submission.FollowUp != FollowUp.None);
+            size = isSearch ? size.WithSearch(plan).WithRecord(plan) : size;
+            if (await GuardAsync(() => campaigns.NeedsMeasuredSizeAsync(size, cells)))
             {
                 var measured = ResultSample.MeasureBytes(plan, TimeProvider.System);
                 size = size with { ResultBytes = measured ?? size.ResultBytes };
@@ -271,15 +273,15 @@ internal sealed class CampaignService(
                 : RecordStore.Begin(plan.Campaign, host.Engine);
             size = columns is null ? size : size.WithRecord(plan);
 
-            // The rounds of a search show no preliminary result.
+            // Only a campaign that is decided shows preliminary results.
             long[]? firstCells = submission.FollowUp is null
                 ? [.. plan.Campaign.FirstCells.Union(plan.Cells.ListScouts())]
                 : null;
-            var stored = values is null || submission.IsPartitioned
+            var stored = values is null || submission.IsPartitioned || isSearch
                 ? 0
                 : await values.CountStoredAsync(plan, caller.Name);
             response = await StoreAsync(() => campaigns.AcceptAsync(
-                submission, plan.Campaign.Name, plan.Cells.Count, caller.Name, host.Engine, size,
+                submission, plan.Campaign.Name, cells, caller.Name, host.Engine, size,
                 contentHash, layout, firstCells, caller.IsMonitor, columns, stored));
             if (response.IsNew)
             {

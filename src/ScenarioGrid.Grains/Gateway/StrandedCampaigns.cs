@@ -1,6 +1,5 @@
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Grains.JobStore;
@@ -92,12 +91,11 @@ internal sealed class StrandedCampaigns(
             return;
         }
 
-        // A monitor repeats its own runs, and a search stops when the engine changes.
-        var isOfSearch = submission.FollowUp is not (null or FollowUp.None);
-        var outcome = "its monitor or search no longer needs it";
+        // A monitor repeats its own runs.
+        var outcome = "its monitor no longer needs it";
         try
         {
-            if (!stranded.IsOfMonitor && !isOfSearch)
+            if (!stranded.IsOfMonitor)
             {
                 // The campaign was accepted before, so it is loaded without a timeout.
                 var owner = new Caller(stranded.Owner, Role.Submitter);

@@ -73,6 +73,7 @@ public static class GridHosting
         services.AddSingleton<DecisionMemoryBudget>();
         services.AddSingleton<SpaceReclaimer>();
         services.AddSingleton<IDecisionService, DecisionService>();
+        services.AddSingleton<ISearchService, SearchService>();
         services.AddSingleton<RecordStore>();
         services.AddSingleton<CompletionAudit>();
         services.AddSingleton<CoordinatorServices>();

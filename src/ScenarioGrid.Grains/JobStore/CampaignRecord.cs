@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="Id">The campaign's id.</param>
 /// <param name="Owner">The user who submitted the campaign.</param>
 /// <param name="Engine">Version of the engine that computes the campaign. Silos with another version ignore it.</param>
-/// <param name="Cells">Number of cells in the sweep.</param>
+/// <param name="Cells">Number of cells in the sweep, or 0 for a search.</param>
 /// <param name="Priority">The campaign's share of the workers.</param>
 /// <param name="ContentHash">Hash of the submission.</param>
 /// <param name="SubmittedMs">Time of acceptance, by the store's clock.</param>
@@ -25,6 +25,18 @@ public sealed record CampaignRecord(
 
     /// <summary>True if a monitor has submitted the campaign, and false if a person has.</summary>
     public bool IsOfMonitor { get; init; }
+
+    /// <inheritdoc cref="CampaignStatus.IsSearch"/>
+    [JsonIgnore]
+    public bool IsSearch => Cells == 0;
+
+    /// <summary>The content hash of the search that has become this campaign, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SearchHash { get; init; }
+
+    /// <summary>The hash of what the owner has submitted. The same submission finds this campaign again.</summary>
+    [JsonIgnore]
+    public string SubmittedHash => SearchHash ?? ContentHash;
 
     /// <summary>Size of one cell. It is stored so that cells can be assigned without parsing the campaign.</summary>
     public CellSize Size { get; init; }
@@ -206,6 +218,17 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
 
     /// <summary>Returns the memory that the store needs for a number of cells and all that follows, in bytes.</summary>
     public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes + RecordBytes + ValueBytes;
+
+    /// <summary>Returns the number of results that a search of a campaign is assumed to keep.</summary>
+    internal static long CountSearchedCells(ScenarioPlan plan) => Math.Clamp(2 * plan.Cells.Count, 500, 2000);
+
+    /// <summary>Returns the size with room for the cells and the variants of a search.</summary>
+    internal CellSize WithSearch(ScenarioPlan plan)
+    {
+        const long AssumedVariants = 32;
+        var cellBytes = CountSearchedCells(plan) * (ResultBytes + CaseKeyBytes);
+        return this with { DecisionBytes = DecisionBytes + cellBytes + AssumedVariants * plan.Campaign.Text.Length };
+    }
 
     /// <summary>Returns the size with room for the record of a campaign.</summary>
     internal CellSize WithRecord(ScenarioPlan plan)

@@ -40,11 +40,11 @@ public sealed partial class CampaignRepository
 
         // If the same content was submitted again in the meantime, the entry belongs to the new campaign and this
         // change is rejected.
-        var accepted = (await store.ReadAsync(StoreKeys.Accepted(record.ContentHash)))[0];
+        var acceptedKey = StoreKeys.Accepted(record.SubmittedHash);
+        var accepted = (await store.ReadAsync(acceptedKey))[0];
         if (accepted.Value is { } value && Encoding.UTF8.GetString(value) == id)
         {
-            await store.ApplyAsync(
-                new StoreChange(StoreKeys.Accepted(record.ContentHash), accepted.Version, null, StillRemoving(record)));
+            await store.ApplyAsync(new StoreChange(acceptedKey, accepted.Version, null, StillRemoving(record)));
         }
 
         string[] otherKeys =

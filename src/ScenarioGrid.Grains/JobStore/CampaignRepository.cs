@@ -5,6 +5,7 @@ using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Yaml;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.JobStore;
 
@@ -166,6 +167,14 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             : throw new GridException(GridErrorCode.CampaignDamaged,
                 $"the stored text of campaign '{id}' differs from the accepted text: remove it, and submit it again");
     }
+
+    /// <summary>Returns the text of a campaign that a search has derived from its own.</summary>
+    /// <exception cref="GridException">CAMPAIGN_DAMAGED: the text is missing or does not match its hash.</exception>
+    internal async Task<byte[]> ReadVariantAsync(string id, string hash) =>
+        (await store.ReadAsync(StoreKeys.Variant(id, hash)))[0].Value is { } text
+        && RunFolder.ComputeInputHash(text) == hash
+            ? text
+            : throw new GridException(GridErrorCode.CampaignDamaged, $"the store has lost a round of the search '{id}'");
 
     /// <summary>Counts the cells that have no result yet, and the bytes that their results will need.</summary>
     public async Task<(long Cells, long ResultBytes)> GetBacklogAsync(IReadOnlyList<CampaignRecord> active)
@@ -331,7 +340,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             return "the campaign with this id is being removed; wait until it is removed, or submit under another id";
         }
 
-        return existing.ContentHash == content
+        return existing.SubmittedHash == content
             ? "the campaign with this id was cancelled; remove it, or submit under another id"
             : "the campaign with this id was submitted with a different text";
     }
@@ -386,6 +395,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         int storedCells)
     {
         var id = record.Id;
+        var work = record.IsSearch ? "a search" : $"{record.Cells} configurations";
         var references = await Tables.ReferenceAsync(record.Owner, id, TableReferences.Find(submission.Text));
         StoreEffect[] names = columns is null ? [] : [new StoreEffect.Put(StoreKeys.Record(id), columns)];
         StoreEffect[] counters = storedCells == 0
@@ -396,8 +406,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
             lastAdmission, new StoreEffect.Put(StoreKeys.Admission, record.GetIncarnation()),
             new StoreEffect.Put(StoreKeys.Submission(id), JsonSerializer.SerializeToUtf8Bytes(submission)),
             new StoreEffect.Include(StoreKeys.Campaigns, id), new StoreEffect.Include(StoreKeys.Active, id),
-            CreateLogEffect(id, record.SubmittedMs,
-                $"accepted: {record.Cells} configurations from {record.Owner}, engine {record.Engine}"),
+            CreateLogEffect(id, record.SubmittedMs, $"accepted: {work} from {record.Owner}, engine {record.Engine}"),
         ]));
     }
 

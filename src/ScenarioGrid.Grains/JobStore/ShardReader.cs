@@ -49,7 +49,7 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
         await store.GetMembersAsync(StoreKeys.Cases(campaign.Id)),
         member => long.Parse(member, CultureInfo.InvariantCulture));
 
-    /// <summary>Returns the effects that delete the campaign's stored cases, their division and the swept paths.
+    /// <summary>Returns the effects that delete the campaign's stored cases, and all that only they need.
     /// </summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<StoreEffect[]> PrepareDeletionOfCasesAsync()
@@ -59,7 +59,9 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
             .SelectMany(shard => new[] { StoreKeys.Shard(id, shard), StoreKeys.Results(id, shard) });
         var paths = Enumerable.Range(0, campaign.Size.KeepsPaths ? (int)campaign.Cells : 0)
             .Select(cell => StoreKeys.Paths(id, cell));
-        string[] all = [.. keys, .. paths, StoreKeys.Cases(id), StoreKeys.Division(id), StoreKeys.Replicas(id)];
+        var hashes = campaign.IsSearch ? await store.GetMembersAsync(StoreKeys.Variants(id)) : [];
+        string[] lists = [StoreKeys.Cases(id), StoreKeys.Division(id), StoreKeys.Replicas(id), StoreKeys.Variants(id)];
+        string[] all = [.. keys, .. paths, .. hashes.Select(hash => StoreKeys.Variant(id, hash)), .. lists];
         return [.. all.Select(key => new StoreEffect.Delete(key))];
     }
 

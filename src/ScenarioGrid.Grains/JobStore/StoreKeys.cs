@@ -59,7 +59,8 @@ public static class StoreKeys
     /// <summary>The submission of a campaign.</summary>
     public static string Submission(string id) => $"c/{id}/submission";
 
-    /// <summary>The evidence for the decision of a completed campaign.</summary>
+    /// <summary>The evidence for the decision of a completed campaign, or the report of a reverse stress test.
+    /// </summary>
     public static string Decision(string id) => $"c/{id}/decision";
 
     /// <summary>The names of a campaign's results and, once it has completed, its reports.</summary>
@@ -76,6 +77,12 @@ public static class StoreKeys
 
     /// <summary>Set of the requests of the ranges of divided cells, which a replica may need.</summary>
     public static string Replicas(string id) => $"c/{id}/replicas";
+
+    /// <summary>Set of the hashes of the campaigns that a search has derived from its own.</summary>
+    public static string Variants(string id) => $"c/{id}/variants";
+
+    /// <summary>The text of one of the <see cref="Variants"/>.</summary>
+    public static string Variant(string id, string hash) => $"c/{id}/v/{hash}";
 
     /// <summary>The values of a cell's paths that an earlier version has stored. They are only deleted.</summary>
     public static string Paths(string id, long cell) => $"c/{id}/p/" + cell.ToString(CultureInfo.InvariantCulture);

@@ -10,7 +10,7 @@ internal sealed record SubmissionIdentity(string? StoredId, string ContentHash, 
 {
     /// <summary>The response if the submission repeats an accepted one, or else null.</summary>
     public SubmitResponse? Existing =>
-        Known is { State: not CampaignState.Cancelled, IsRemoving: false } && Known.ContentHash == ContentHash
+        Known is { State: not CampaignState.Cancelled, IsRemoving: false } && Known.SubmittedHash == ContentHash
             ? new SubmitResponse(Known.Id, IsNew: false, Known.Cells)
             : null;
 }

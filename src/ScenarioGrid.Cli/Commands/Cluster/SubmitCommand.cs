@@ -117,7 +117,7 @@ internal static class SubmitCommand
     }
 
     /// <summary>Downloads results into a run folder until the campaign ends, and prints them.</summary>
-    private static async Task<int> CollectAsync(
+    internal static async Task<int> CollectAsync(
         GridClient link, ComponentCatalog catalog, string id, string runs, string output, Terminal terminal,
         CancellationToken stop)
     {

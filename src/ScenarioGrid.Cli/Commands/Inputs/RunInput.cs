@@ -2,6 +2,7 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
 using ScenarioGrid.Cli.Sweeps;
 using ScenarioGrid.Client;
 using ScenarioGrid.Client.Contracts;
@@ -50,12 +51,33 @@ internal sealed class RunInput
     /// <summary>Opens the record of a run with another id, using the same options.</summary>
     public async Task<FolderRecord> ReadAsync(
         ParseResult parsed, string id, Terminal terminal, CancellationToken stop) =>
-        FolderRecord.Open(
-            await FindOrFetchAsync(parsed, id, terminal, stop), parsed.GetCatalog(), terminal.WriteMessage);
+        (await ReadAsync(parsed, id, (_, search) => throw RejectSearch(search), terminal, stop))!;
 
-    /// <summary>Returns the folder of a run.</summary>
-    private async Task<string> FindOrFetchAsync(
-        ParseResult parsed, string id, Terminal terminal, CancellationToken stop)
+    /// <summary>Opens the record of a run, or returns null for a search on the cluster, which has none.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="id">The id or the path of the run.</param>
+    /// <param name="readSearch">Receives a search that is neither cancelled nor disputed.</param>
+    /// <param name="terminal">Receives messages.</param>
+    /// <param name="stop">Cancels the download.</param>
+    public async Task<FolderRecord?> ReadAsync(
+        ParseResult parsed, string id, Func<RemoteCluster, CampaignStatus, Task> readSearch, Terminal terminal,
+        CancellationToken stop) => await FindOrFetchAsync(parsed, id, readSearch, terminal, stop) is { } folder
+            ? FolderRecord.Open(folder, parsed.GetCatalog(), terminal.WriteMessage)
+            : null;
+
+    /// <summary>Returns the message for a search that is running.</summary>
+    public static string DescribeSearch(CampaignStatus search) =>
+        $"{search.Campaign} is still searching ({search.DescribeTasks()}); follow it with: "
+        + $"scenariogrid watch {search.Campaign}";
+
+    private static CommandException RejectSearch(CampaignStatus search) => new(ExitCode.Usage, search.HasEnded
+        ? $"{search.Campaign} is a reverse stress test, which has no run; use: scenariogrid show {search.Campaign}"
+        : DescribeSearch(search));
+
+    /// <summary>Returns the folder of a run, or null for a search.</summary>
+    private async Task<string?> FindOrFetchAsync(
+        ParseResult parsed, string id, Func<RemoteCluster, CampaignStatus, Task> readSearch, Terminal terminal,
+        CancellationToken stop)
     {
         var root = parsed.GetValue(Runs)!;
         var catalog = parsed.GetCatalog();
@@ -81,7 +103,15 @@ internal sealed class RunInput
         {
             await using var link = await ClusterConnection.OpenAsync(
                 address, terminal, stop, hasLocalCopy && !isExplicit ? ShortTimeout : null);
-            return await FetchAsync(link.ToRemoteCluster(catalog), await link.FindAsync(id), root, terminal, stop);
+            var status = await link.FindAsync(id);
+            if (!status.IsSearch)
+            {
+                return await FetchAsync(link.ToRemoteCluster(catalog), status, root, terminal, stop);
+            }
+
+            ClusterSearch.CheckOutcome(status);
+            await readSearch(link.ToRemoteCluster(catalog), status);
+            return null;
         }
         catch (Exception e) when (hasLocalCopy && !isExplicit && e is CommandException { Code: ExitCode.NotFound }
             or ClusterConnectionException { Failure: ConnectionFailure.Unreachable })

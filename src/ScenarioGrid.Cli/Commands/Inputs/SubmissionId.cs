@@ -44,7 +44,7 @@ internal static class SubmissionId
         var version = RunVersion.Compute(campaign.Catalog);
         var content = FormattableString.Invariant(
             $"{inputHash} {submission.BlockPaths} {submission.IsPartitioned} {submission.Priority} {version}");
-        var suffix = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(content))[..HashLength];
+        var suffix = RunFolder.ComputeInputHash(Encoding.UTF8.GetBytes(content + submission.FollowUp))[..HashLength];
         return $"{campaign.Name[..Math.Min(campaign.Name.Length, MaxNameLength)]}-{suffix}";
     }
 

@@ -4,10 +4,12 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
-using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Statistics;
-using ScenarioGrid.Reporting.Formatting;
 using ScenarioGrid.Reporting.Tables;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -34,121 +36,40 @@ internal static class ReverseStressCommand
         command.SetAction(async (parsed, stop) =>
         {
             var campaign = await input.ReadAsync(parsed, stop);
-            var grid = new CellGrid(campaign.Sweep, campaign.Seed);
-            var number = parsed.GetValue(cell) ?? campaign.Current ?? (grid.Count == 1 ? 0 : null);
-            CommonOptions.Require(number is null || (number >= 0 && number < grid.Count),
-                FormattableString.Invariant($"--cell must be 0 to {grid.Count - 1}"));
-            var options = search.GetParallelOptions(parsed, stop);
-            return await search.RunAsync(parsed, campaign, async (rounds, terminal) =>
+            var request = SearchOptions.CreateRequest(
+                () => SearchRequest.CreateReverseStress(campaign, parsed.GetValue(cell)));
+            int Print(ReverseStressReport report, string engine, Terminal terminal)
             {
-                var display = new ReverseStressDisplay(terminal, StressDirection.FromCampaign(campaign));
-                var found = await rounds.SearchAsync(
-                    runRound => ReverseStressTest.RunAndAssessAsync(
-                        campaign, number, runRound, display.Show, rounds.GetFollowUpRunner(stop), options), stop);
-                CommonOptions.Require(found is not null,
-                    "there is nothing to test: the campaign needs 'limits', and levels under 'uncertainties' such as "
-                    + "'SHOCK.severity: [1.2]'; cases with judgedBy give no direction to search");
-                rounds.MarkSucceeded();
-                if (found!.UnscaledUncertainties.Select(axis => axis.Name).ToList() is [_, ..] unscaled)
-                {
-                    terminal.WriteMessage($"not varied, because they cannot be scaled: {string.Join(", ", unscaled)}");
-                }
-
-                var sentences = found.Describe(DescribeSubject(number, campaign));
-                if (parsed.GetValue(output) == "json")
-                {
-                    PrintJson(found, sentences, rounds.Engine!);
-                }
-                else
-                {
-                    PrintText(found, sentences, terminal);
-                }
-
-                if (found.Assessment.PathsNeeded is int paths and < PathForecast.MaxPaths)
+                ReverseStressPrinter.Print(report, engine, parsed.GetValue(output)!, terminal);
+                if (report.PathsNeeded is int paths and < PathForecast.MaxPaths)
                 {
                     terminal.WriteMessage($"next: {input.FormatCommand(command.Name, parsed, paths)}");
                 }
 
-                return ExitCode.FromStatus(found.Status);
-            }, stop);
-        });
-        return command;
-    }
-
-    private static string DescribeSubject(long? cell, Campaign campaign) => cell switch
-    {
-        null => "The scenario's settings",
-        _ when cell == campaign.Current => "The current settings",
-        _ => FormattableString.Invariant($"The settings of configuration {cell}"),
-    };
-
-    private static void PrintJson(ReverseStressResult result, IEnumerable<string> sentences, string engine)
-    {
-        var text = result.CreateText();
-        JsonOutput.Print(json =>
-        {
-            json.WriteString("status", result.Status.ToCode());
-            json.WriteStrings("sentences", sentences);
-            json.WriteString("engine", engine);
-            json.WriteNumber("failedCases", result.FailedCases.Count);
-            json.WriteStartArray("points");
-            foreach (var point in result.BreakingPoints)
-            {
-                json.WriteStartObject();
-                foreach (var (direction, severity) in result.Directions.Zip(point.Evaluation.Severities))
-                {
-                    if (severity > 0)
-                    {
-                        json.WriteNumberOrNull(direction.Name, severity);
-                    }
-                }
-
-                json.WriteNumberOrNull("distance", point.Evaluation.Distance);
-                json.WriteNumberOrNull("lastPass", point.LastPassDistance);
-                json.WriteNumberOrNull("firstFailure", point.FirstFailureDistance);
-                json.WriteString("violation", text.DescribeViolation(point.Evaluation));
-                json.WriteEndObject();
+                return ExitCode.FromStatus(report.Reason.GetStatus());
             }
 
-            json.WriteEndArray();
+            async Task<int> SubmitAsync(GridClient link, Terminal terminal)
+            {
+                var block = parsed.GetValue(search.Block);
+                var submission = new CampaignSubmission(campaign.Text, block) { FollowUp = request.Name };
+                var status = await search.SubmitAsync(parsed, link, campaign, submission, terminal, stop);
+                var report = await ClusterSearch.ReadReportAsync(link.ToRemoteCluster(campaign.Catalog), status);
+                return Print(report, status.Engine, terminal);
+            }
+
+            async Task<int> TestHereAsync(Terminal terminal)
+            {
+                var host = search.CreateHost(parsed, terminal, stop);
+                var result = await Cancellable.RunAsync(
+                    () => ReverseStressTest.RunAndAssessAsync(campaign, request.Cell, host), stop);
+                terminal.HideProgress();
+                return Print(
+                    ReverseStressReport.Create(result!, request.Cell), RunVersion.Compute(campaign.Catalog), terminal);
+            }
+
+            return await search.RunAsync(parsed, campaign, SubmitAsync, TestHereAsync, stop);
         });
-    }
-
-    private static void PrintText(ReverseStressResult result, IEnumerable<string> sentences, Terminal terminal)
-    {
-        foreach (var sentence in sentences)
-        {
-            terminal.WriteParagraph(sentence);
-        }
-
-        if (result.SingleStresses.Count > 0)
-        {
-            Terminal.WriteLine();
-            terminal.WriteTable(
-                ["STRESS", "BASE", "DECLARED", "LAST PASS", "BREAKING POINT", "FIRST FAILURE", "VIOLATION"],
-                Enumerable.Range(0, result.Directions.Count).Select(index => CreateRow(result, index)));
-        }
-    }
-
-    /// <summary>Returns the row for one uncertainty that is stressed on its own.</summary>
-    private static IReadOnlyList<TextValue> CreateRow(ReverseStressResult result, int index)
-    {
-        var text = result.CreateText();
-        string Format(double severity) => text.FormatValue(index, severity);
-
-        var direction = result.Directions[index];
-        TextValue[] declared = [direction.Name, Format(severity: 0), Format(severity: 1)];
-        if (result.SingleStresses[index] is not { } point)
-        {
-            var maxSeverity = Math.Min(direction.MaxSeverity, ReverseStressSearch.MaxDistance);
-            return [.. declared, Format(maxSeverity), "not reached", "", ""];
-        }
-
-        var firstFailure = double.IsFinite(point.FirstFailureDistance) ? Format(point.FirstFailureDistance) : "";
-        return
-        [
-            .. declared, Format(point.LastPassDistance), Format(point.Evaluation.Distance), firstFailure,
-            text.DescribeViolation(point.Evaluation),
-        ];
+        return command;
     }
 }

@@ -1,12 +1,16 @@
 using System.CommandLine;
+using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Connection;
 using ScenarioGrid.Cli.Output;
 using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Grains.Hosting;
+using ScenarioGrid.Reporting.Summary;
 
 namespace ScenarioGrid.Cli.Commands.Runs;
 
@@ -28,33 +32,89 @@ internal sealed class SearchOptions
     /// <summary>Adds the options to a command.</summary>
     public void AddTo(Command command) => CommonOptions.AddTo(command, Runs, Cluster, Block, Workers, _noColor);
 
-    /// <summary>Returns the options for the simulations that run in this process outside a silo.</summary>
-    public ParallelOptions GetParallelOptions(ParseResult parsed, CancellationToken stop) => new()
+    /// <summary>Creates the request of a search, and reports a campaign that does not suit it as a usage error.
+    /// </summary>
+    public static SearchRequest CreateRequest(Func<SearchRequest> create)
     {
-        MaxDegreeOfParallelism = CommonOptions.CheckWorkers(parsed.GetValue(Workers)),
-        CancellationToken = stop,
-    };
+        try
+        {
+            return create();
+        }
+        catch (FormatException e)
+        {
+            throw new CommandException(ExitCode.Usage, e.Message);
+        }
+    }
 
-    /// <summary>Runs a search.</summary>
-    /// <param name="parsed">The command line.</param>
-    /// <param name="campaign">The campaign to search.</param>
-    /// <param name="search">The search.</param>
-    /// <param name="stop">Interrupts the search. Repeating the command continues it.</param>
-    public async Task<int> RunAsync(
-        ParseResult parsed, Campaign campaign, Func<SearchRounds, Terminal, Task<int>> search,
-        CancellationToken stop) => await RunOnGridAsync(parsed, campaign, async (grid, terminal) =>
+    /// <summary>Creates the workers of a search in this process. Their paths stay in the user's cache.</summary>
+    public LocalSearchHost CreateHost(ParseResult parsed, Terminal terminal, CancellationToken stop)
     {
-        await using var rounds = new SearchRounds(grid, parsed.GetValue(Runs)!, parsed.GetValue(Block), terminal);
-        return await search(rounds, terminal);
-    }, stop);
+        void Show(SearchPhase phase, int done, int cells)
+        {
+            var label = SearchPhaseText.GetLabel(phase);
+            var text = FormattableString.Invariant($"{label}: {done} of {cells} configurations");
+            terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Search, text, done, cells) { Step = label });
+        }
+
+        return new LocalSearchHost(parsed.GetValue(Workers), stop)
+        {
+            Log = new SearchLog(terminal.WriteMessage),
+            Progress = Show,
+            Store = UserCache.OpenSimulations().OrMemory(),
+            BlockPaths = parsed.GetValue(Block),
+        };
+    }
+
+    /// <summary>Submits a search, and follows it until it has ended or has become an ordinary campaign.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="link">The connection.</param>
+    /// <param name="campaign">The campaign to search.</param>
+    /// <param name="submission">Its submission, with the id that the user has asked for, if any.</param>
+    /// <param name="terminal">Receives the progress.</param>
+    /// <param name="stop">Stops following. The search keeps running, and the same submission finds it again.</param>
+    /// <exception cref="CommandException">The search was cancelled or is disputed.</exception>
+    public async Task<CampaignStatus> SubmitAsync(
+        ParseResult parsed, GridClient link, Campaign campaign, CampaignSubmission submission, Terminal terminal,
+        CancellationToken stop)
+    {
+        submission = submission with { Id = SubmissionId.Choose(submission, campaign, parsed.GetValue(Runs)!) };
+        var response = await link.Client.SubmitCheckedAsync(submission, campaign);
+        CommonOptions.CheckCampaign(response.Campaign);
+        terminal.WriteMessage($"{response.Campaign}: {(response.IsNew ? "submitted" : "already submitted")}");
+        var status = await ClusterSearch.FollowAsync(link, response.Campaign, terminal, stop);
+        ClusterSearch.CheckOutcome(status);
+        return status;
+    }
 
     /// <summary>Connects to the cluster, or starts a silo in this process, and runs an analysis on it.</summary>
     /// <param name="parsed">The command line.</param>
     /// <param name="campaign">The largest campaign that the analysis runs.</param>
     /// <param name="analyse">The analysis.</param>
     /// <param name="stop">Interrupts the analysis.</param>
-    public async Task<int> RunOnGridAsync(
+    public Task<int> RunOnGridAsync(
         ParseResult parsed, Campaign campaign, Func<SearchGrid, Terminal, Task<int>> analyse, CancellationToken stop)
+    {
+        async Task<int> RunEmbeddedAsync(Terminal terminal)
+        {
+            await using var embedded = await EmbeddedGrid.StartAsync(
+                campaign.Catalog, parsed.GetValue(Workers), store: UserCache.OpenSimulations());
+            return await analyse(SearchGrid.FromEmbedded(embedded, campaign.Catalog), terminal);
+        }
+
+        return RunAsync(
+            parsed, campaign, (link, terminal) => analyse(SearchGrid.FromCluster(link, campaign.Catalog), terminal),
+            RunEmbeddedAsync, stop);
+    }
+
+    /// <summary>Runs a command on the cluster if there is one, and otherwise in this process.</summary>
+    /// <param name="parsed">The command line.</param>
+    /// <param name="campaign">The largest campaign that the command runs.</param>
+    /// <param name="onCluster">The command on a cluster.</param>
+    /// <param name="inProcess">The command in this process.</param>
+    /// <param name="stop">Interrupts the command. Repeating it continues the work.</param>
+    public async Task<int> RunAsync(
+        ParseResult parsed, Campaign campaign, Func<GridClient, Terminal, Task<int>> onCluster,
+        Func<Terminal, Task<int>> inProcess, CancellationToken stop)
     {
         var block = CommonOptions.CheckBlock(parsed.GetValue(Block));
         var workers = CommonOptions.CheckWorkers(parsed.GetValue(Workers));
@@ -69,13 +129,11 @@ internal sealed class SearchOptions
                 }
 
                 await using var link = await ClusterConnection.OpenAsync(address, terminal, stop);
-                return await analyse(SearchGrid.FromCluster(link, campaign.Catalog), terminal);
+                return await onCluster(link, terminal);
             }
 
             CommonOptions.CheckMemory(new ScenarioPlan(campaign, block), workers);
-            await using var embedded = await EmbeddedGrid.StartAsync(
-                campaign.Catalog, workers, store: UserCache.OpenSimulations());
-            return await analyse(SearchGrid.FromEmbedded(embedded, campaign.Catalog), terminal);
+            return await inProcess(terminal);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {

@@ -2,6 +2,9 @@ using System.CommandLine;
 using ScenarioGrid.Cli.Arguments;
 using ScenarioGrid.Cli.Commands.Inputs;
 using ScenarioGrid.Cli.Output;
+using ScenarioGrid.Cli.Search;
+using ScenarioGrid.Client;
+using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Runs;
@@ -30,7 +33,15 @@ internal static class ShowCommand
             var format = parsed.GetValue(output)!;
             CommonOptions.Require(
                 !parsed.GetValue(details) || format == "table", $"--details cannot be used with --output {format}");
-            var record = await run.ReadAsync(parsed, terminal, stop);
+            Task PrintSearchAsync(RemoteCluster cluster, CampaignStatus search) =>
+                ShowSearchAsync(cluster, search, format, terminal);
+
+            var record = await run.ReadAsync(parsed, parsed.GetValue(run.Run)!, PrintSearchAsync, terminal, stop);
+            if (record is null)
+            {
+                return ExitCode.Ok;
+            }
+
             await (parsed.GetValue(details)
                 ? OutcomePrinter.PrintScreenAsync(record, hasDetails: true, terminal, stop)
                 : OutcomePrinter.PrintAsync(record, format, terminal, stop));
@@ -64,6 +75,21 @@ internal static class ShowCommand
         {
             terminal.WriteMessage(DescribeProgress(run, run.Count));
         }
+    }
+
+    private static async Task ShowSearchAsync(
+        RemoteCluster cluster, CampaignStatus search, string format, Terminal terminal)
+    {
+        if (!search.HasEnded)
+        {
+            terminal.WriteMessage(RunInput.DescribeSearch(search));
+            return;
+        }
+
+        CommonOptions.Require(
+            format is "table" or "json", $"{search.Campaign} is a reverse stress test; use --output table or json");
+        var report = await ClusterSearch.ReadReportAsync(cluster, search);
+        ReverseStressPrinter.Print(report, search.Engine, format, terminal);
     }
 
     private static string DescribeProgress(FolderRecord run, long done)
