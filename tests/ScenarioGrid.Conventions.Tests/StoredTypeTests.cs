@@ -28,6 +28,7 @@ public sealed class StoredTypeTests
         ("table", "Grains.JobStore.TableEntry", false),
         ("submission", "Client.Contracts.CampaignSubmission", false),
         ("log", "Client.Contracts.LogLine", false),
+        ("reverse-stress", "Reporting.Tables.ReverseStressReport", false),
         ("snapshot", "Grains.Snapshots.SnapshotBody", true),
         ("reminder", "Hosting.Local.FileReminderTable+Row", false),
     ];

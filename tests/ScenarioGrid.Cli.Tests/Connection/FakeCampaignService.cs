@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Analysis.Assessment;
-using ScenarioGrid.Analysis.Search;
+using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
@@ -27,9 +27,6 @@ internal sealed class FakeCampaignService : ICampaignService
 
     /// <summary>Creates the campaign for a submission.</summary>
     public Func<CampaignSubmission, FakeCampaign> OnSubmit { get; set; } = s => FakeCampaign.Running(s);
-
-    /// <summary>Runs after a campaign was retried; may complete it again.</summary>
-    public Action<FakeCampaign> OnRetry { get; set; } = _ => { };
 
     /// <summary>The token of the latest submission.</summary>
     public CancellationToken SubmissionStop { get; private set; }
@@ -92,12 +89,12 @@ internal sealed class FakeCampaignService : ICampaignService
     private static byte[] GatherEvidence(FakeCampaign completed)
     {
         var campaign = CampaignLoader.Parse(completed.Submission.Text, BuiltInComponents.Catalog);
-        if (completed.Status.ResultHash is not { } hash
-            || FollowUp.Begin(campaign, completed.Submission.FollowUp) is not { } work)
+        if (completed.Status.ResultHash is not { } hash || completed.Submission.FollowUp is not null)
         {
             return [];
         }
 
+        var work = new SweepDecision(campaign);
         var newestFirst = completed.Entries(0).SelectMany(entry => PackedResults.Read(entry)).Reverse();
         newestFirst.DistinctBy(result => result.Cell).ToList().ForEach(work.Add);
         var evidence = work.GatherEvidence(new LocalCaseRunner(campaign, new()), forReport: true, default);
@@ -126,7 +123,6 @@ internal sealed class FakeCampaignService : ICampaignService
             State = CampaignState.Running, Done = known.Status.Done - known.Status.Failed, Failed = 0,
             ResultHash = null,
         };
-        OnRetry(known);
         return known.Status;
     }
 

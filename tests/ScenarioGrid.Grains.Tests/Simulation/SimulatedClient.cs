@@ -164,7 +164,10 @@ public sealed class SimulatedClient
             $"\nsweep:\n  spare.level: {{from: 1, to: {cells + 1}, steps: {cells + 1}}}\n");
         var current = _simulation.Options.CurrentCell is { } cell ? $"current: {{spare.level: {cell + 1}}}\n" : "";
         var priority = _simulation.Options.Priorities?[_number - 1] ?? (Priority)_loop.Random.Next(3);
-        return new CampaignSubmission(scenario + sweep + current, 64, Priority: priority, Id: id);
+        return new CampaignSubmission(scenario + sweep + current, 64, Priority: priority, Id: id)
+        {
+            FollowUp = _simulation.Options.IsSearch ? "balance" : null,
+        };
     }
 
     private Task Wait(double minSeconds, double maxSeconds) => Node.Delay(_loop.Between(minSeconds, maxSeconds));

@@ -45,7 +45,8 @@ public sealed class SimulatedSilo
         var decisions = new SimulatedDecision(simulation, _plans);
         var audit = new CompletionAudit(store, _plans, decisions);
         _services = new CoordinatorServices(
-            store, campaigns, audit, Local, monitor, _runtime, time, log.Create<CampaignCoordinator>(), decisions);
+            store, campaigns, audit, Local, monitor, _runtime, time, log.Create<CampaignCoordinator>(), decisions,
+            Searches: new SimulatedSearch(decisions, _plans));
         _dispatcher = new Dispatcher(campaigns, _plans, new(Local, _runtime, time, log.Create<Dispatcher>()));
         _isolation = new StoreIsolationCheck(Local, monitor, cluster);
         Service = new CampaignService(

@@ -50,6 +50,9 @@ public sealed record SimulationOptions
     /// <summary>Number of ranges of a divided cell, or 0 if no cell is expensive.</summary>
     public int Ranges { get; init; }
 
+    /// <summary>True if campaigns are searches, which need <see cref="Ranges"/> cases for each cell.</summary>
+    public bool IsSearch { get; init; }
+
     /// <summary>The cell of the current configuration, which is computed first. It is 0, 1 or null.</summary>
     public int? CurrentCell { get; init; }
 

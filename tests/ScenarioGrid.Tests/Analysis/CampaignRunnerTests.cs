@@ -115,12 +115,11 @@ public class CampaignRunnerTests
     [Fact]
     public async Task A_reverse_stress_test_finds_the_outflow_that_exhausts_the_liquidity()
     {
-        RoundRunner runRound = (campaign, cells, _) =>
-            Task.FromResult(CellRunner.Run(new ScenarioPlan(campaign), cells));
+        var host = new LocalSearchHost(workers: 1, CancellationToken.None);
         var campaign = CampaignLoader.Parse(Text.Replace("400 USD/s", "800 USD/s"), BuiltInComponents.Catalog);
 
-        var ample = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 2, runRound);
-        var scarce = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 0, runRound);
+        var ample = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 2, host);
+        var scarce = await ReverseStressTest.RunAndAssessAsync(campaign, cell: 0, host);
 
         // Transfers settle after two hours and the chain's finality, about 8,000 s, so 20M USD pays out at most
         // 2,500 USD/s. Bursts of demand form a queue somewhat below that. The outflow is 300 USD/s at distance 0, and

@@ -81,7 +81,7 @@ public sealed class PriceTableTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
-    public async Task A_search_on_a_cluster_uploads_its_tables_and_leaves_none_behind()
+    public async Task A_search_on_a_cluster_uploads_its_tables_and_its_removal_leaves_none_behind()
     {
         WriteCampaign(500);
         await using var grid = await EmbeddedGrid.StartAsync(BuiltInComponents.Catalog, workers: 1);
@@ -94,6 +94,7 @@ public sealed class PriceTableTests : IDisposable
         (await ConsoleRun.RunAsync(["verify", .. run])).Expect(ExitCode.Ok);
         Assert.Contains("read from eth.csv", await File.ReadAllTextAsync(_folder["runs/found/campaign.yaml"]),
             StringComparison.Ordinal);
+        await grid.Service.RemoveAsync("found", Caller.Local);
         await AssertNotStoredAsync(grid.Service, Path.GetFileName(Directory.GetFiles(_folder["runs/found/tables"])[0]));
     }
 

@@ -1,8 +1,7 @@
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Analysis.Search;
-using ScenarioGrid.Engine.Loading;
-using ScenarioGrid.Engine.Simulation;
+using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using static ScenarioGrid.Tests.Analysis.Tactics.TacticCampaigns;
 
@@ -20,26 +19,40 @@ public sealed class RobustSearchTests
             "sweep={pool.liquidity: {from: 2M USD, to: 2B USD, steps: 501, scale: log}}", "paths=8",
             "scenario.horizon=6m", "pump.at=1m",
             "objectives={cost: minimise pool.depth.mean}", "pump.fixed=[at, holdTime, maxWait, repeat, bundled]");
-        var firstCells = new List<long>();
+        var log = new FirstCells();
 
-        var found = await RobustSearch.RunAsync(campaign, (round, cells, phase) =>
-        {
-            var isScreening = phase is SearchPhase.CoarseDesign or SearchPhase.PromisingNeighbours;
-            firstCells.AddRange(isScreening || phase == SearchPhase.Alternatives ? [] : cells);
-            var results = CellRunner.Run(new ScenarioPlan(round.WithOnlyCells(cells)));
-            return Task.FromResult<IReadOnlyList<CellResult>>([.. results.Zip(cells, (r, c) => r with { Cell = c })]);
-        }, new ParallelOptions());
+        var found = await RobustSearch.RunAsync(campaign, new LocalSearchHost(workers: 1, default) { Log = log });
 
         var swept = new DecisionState(campaign, [.. found.Results], DecisionEvidence.None);
         var steps = DecisionProcess.CreateVerdictSteps();
         var state = DecisionProcess.Apply(steps, swept, CreateRunner(campaign), CancellationToken.None);
         var choice = state.Frontier.Recommendation!.Cell;
-        Assert.Contains(swept.Frontier.Recommendation!.Cell.Index, firstCells);
+        Assert.Contains(swept.Frontier.Recommendation!.Cell.Index, log.Cells);
         Assert.True(choice.MeetsLimits);
-        Assert.DoesNotContain(choice.Index, firstCells);
+        Assert.DoesNotContain(choice.Index, log.Cells);
         Assert.Contains(state.Evidence.TacticSearches, search => search.Cell == choice.Index);
         var lastBroken = state.Frontier.Cells.Last(cell => cell.Verdict == Verdict.Fail);
         Assert.InRange(choice.Index - lastBroken.Index, 1, 3);
         Assert.InRange(found.Results.Count, 1, campaign.Sweep.Cells / 3);
+    }
+
+    /// <summary>The cells that are run with all paths before the challenge.</summary>
+    private sealed class FirstCells : ISearchLog
+    {
+        public List<long> Cells { get; } = [];
+
+        public void BeginRound(SearchPhase phase, Campaign campaign, int cells)
+        {
+        }
+
+        public void EndRound(SearchPhase phase, IReadOnlyList<CellResult> results)
+        {
+            var isScreening = phase is SearchPhase.CoarseDesign or SearchPhase.PromisingNeighbours;
+            Cells.AddRange(isScreening || phase == SearchPhase.Alternatives ? [] : results.Select(r => r.Cell));
+        }
+
+        public void AddBrackets(IReadOnlyList<StressDirection> directions, ReverseStressProgress progress)
+        {
+        }
     }
 }
