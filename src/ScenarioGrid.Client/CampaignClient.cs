@@ -12,7 +12,7 @@ using ScenarioGrid.Runs;
 namespace ScenarioGrid.Client;
 
 /// <summary>
-/// The client of a grid, which is a cluster or the silo inside this process. Runs and searches both use this class.
+/// The client of a grid, which is a cluster or the silo inside this process. Runs and backtests both use this class.
 /// </summary>
 /// <remarks>This class contains the only code that collects results. It returns the status of a completed campaign only
 /// after the collected results match the hash that the grid's audit recorded.</remarks>
@@ -259,7 +259,7 @@ public sealed class CampaignClient(ICampaignService service, Caller caller, stri
     {
         results.Observe(status);
         await ReadAsync(reader, status, results, stop);
-        if (status.State != CampaignState.Completed)
+        if (status.State != CampaignState.Completed || status.IsSearch)
         {
             return;
         }

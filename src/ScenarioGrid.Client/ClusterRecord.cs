@@ -84,9 +84,14 @@ public sealed class ClusterRecord : RunRecord
     /// <param name="campaign">The campaign if an earlier call has bound it, or null.</param>
     /// <param name="stop">Cancels the transfer.</param>
     /// <exception cref="GridException">The results are damaged or differ from the cluster's hash.</exception>
-    /// <exception cref="RunFolderException">The campaign was computed by another version.</exception>
+    /// <exception cref="RunFolderException">The campaign is a search, or was computed by another version.</exception>
     public async Task<RunFolder> FetchAsync(Campaign? campaign, CancellationToken stop)
     {
+        if (Status.IsSearch)
+        {
+            throw new RunFolderException($"{Id} is a search without configurations; see: scenariogrid show {Id}");
+        }
+
         campaign ??= await TryBindAsync();
         if (campaign is null)
         {

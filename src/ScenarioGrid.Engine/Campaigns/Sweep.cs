@@ -64,7 +64,7 @@ public sealed record Sweep(IReadOnlyList<Axis> Axes, Design Design, long Points)
         return this with { ExtraCells = [.. ExtraCells, .. cells], Only = Only?.Concat(numbers).ToArray() };
     }
 
-    /// <summary>Returns the sweep with only some of its cells, and the new number of the current configuration.</summary>
+    /// <summary>Returns the sweep with only some of its cells, and the current configuration's new number.</summary>
     /// <param name="cells">The cell numbers, in ascending order.</param>
     /// <param name="current">The cell of the current configuration, or null.</param>
     internal (Sweep Sweep, long? Current) Restrict(long[] cells, long? current)

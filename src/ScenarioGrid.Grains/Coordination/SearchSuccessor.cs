@@ -8,7 +8,7 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <summary>The replacement of a search by the ordinary campaign of the cells that it has evaluated.</summary>
 /// <remarks>
 /// The successor keeps the id, the log and the counters of work, so it is audited, decided, reported and read like any
-/// campaign. Its content hash is new. It therefore has its own coordinator, and no silo mistakes one plan for the other.
+/// campaign. Its content hash is new, so it has its own coordinator and its own plan on every silo.
 /// </remarks>
 internal static class SearchSuccessor
 {

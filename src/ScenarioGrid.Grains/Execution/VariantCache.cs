@@ -6,7 +6,7 @@ namespace ScenarioGrid.Grains.Execution;
 /// <remarks>Each round of a reverse stress test has another variant, so the earlier ones are dropped.</remarks>
 internal sealed class VariantCache
 {
-    /// <summary>A search of a sweep alternates among three variants, and the replica of a case may lag behind.</summary>
+    /// <summary>A search of a sweep alternates among three variants, and a replica may lag behind.</summary>
     private const int Capacity = 4;
 
     private readonly Lock _lock = new();

@@ -3,7 +3,6 @@ using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Client.Security;
 using ScenarioGrid.Engine.Diagnostics;
-using ScenarioGrid.Engine.Loading;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Yaml;
 using ScenarioGrid.Grains.Execution;
@@ -260,7 +259,7 @@ internal sealed class CampaignService(
             var isSearch = CheckSearch(plan, submission.FollowUp);
             var cells = isSearch ? 0 : plan.Cells.Count;
             var size = CellSize.From(plan, hasCases: submission.FollowUp != FollowUp.None);
-            size = isSearch ? size.WithSearch(plan).WithRecord(plan) : size;
+            size = isSearch ? size.WithSearch(plan) : size;
             if (await GuardAsync(() => campaigns.NeedsMeasuredSizeAsync(size, cells)))
             {
                 var measured = ResultSample.MeasureBytes(plan, TimeProvider.System);

@@ -222,26 +222,28 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>Returns the number of results that a search of a campaign is assumed to keep.</summary>
     internal static long CountSearchedCells(ScenarioPlan plan) => Math.Clamp(2 * plan.Cells.Count, 500, 2000);
 
-    /// <summary>Returns the size with room for the cells and the variants of a search.</summary>
+    /// <summary>Returns the size with room for the cells, the variants and the record of a search.</summary>
     internal CellSize WithSearch(ScenarioPlan plan)
     {
         const long AssumedVariants = 32;
-        var cellBytes = CountSearchedCells(plan) * (ResultBytes + CaseKeyBytes);
-        return this with { DecisionBytes = DecisionBytes + cellBytes + AssumedVariants * plan.Campaign.Text.Length };
+        var cells = CountSearchedCells(plan);
+        var searchBytes = cells * (ResultBytes + CaseKeyBytes) + AssumedVariants * plan.Campaign.Text.Length;
+        return WithRecord(plan, cells) with { DecisionBytes = DecisionBytes + searchBytes };
     }
 
     /// <summary>Returns the size with room for the record of a campaign.</summary>
-    internal CellSize WithRecord(ScenarioPlan plan)
+    internal CellSize WithRecord(ScenarioPlan plan, long? searchedCells = null)
     {
         // Compressed, the examples need a third of this. A revised result is as large as a swept one.
         const int FixedBytes = 128 << 10;
         const int MeasureBytes = 200;
         const int ReadingBytes = 200;
         const int RevisedCells = 32;
-        var shown = Math.Min(plan.Cells.Count, SweepDecision.GetCapacity(plan.Campaign));
+        var cells = searchedCells ?? plan.Cells.Count;
+        var shown = Math.Min(cells, SweepDecision.GetCapacity(plan.Campaign));
         var readings = shown * (1 + plan.Campaign.CriterionStatistics().Count);
         var reports = FixedBytes + (long)plan.Campaign.Measures.Count * MeasureBytes + readings * ReadingBytes;
-        return this with { RecordBytes = reports + plan.Cells.Count + Math.Min(shown, RevisedCells) * ResultBytes };
+        return this with { RecordBytes = reports + cells + Math.Min(shown, RevisedCells) * ResultBytes };
     }
 
     /// <summary>Returns the size with the mean of the stored results, once a shard of them shows it.</summary>

@@ -174,7 +174,7 @@ public sealed partial class CampaignRepository(IJobStore store, AdmissionLimits 
         (await store.ReadAsync(StoreKeys.Variant(id, hash)))[0].Value is { } text
         && RunFolder.ComputeInputHash(text) == hash
             ? text
-            : throw new GridException(GridErrorCode.CampaignDamaged, $"the store has lost a round of the search '{id}'");
+            : throw new GridException(GridErrorCode.CampaignDamaged, $"the store has lost a round of '{id}'");
 
     /// <summary>Counts the cells that have no result yet, and the bytes that their results will need.</summary>
     public async Task<(long Cells, long ResultBytes)> GetBacklogAsync(IReadOnlyList<CampaignRecord> active)

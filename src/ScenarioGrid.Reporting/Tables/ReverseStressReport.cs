@@ -65,7 +65,7 @@ public sealed record ReverseStressReport
     private static ReportedPoint CreatePoint(ReverseStressResult result, BreakingPoint point)
     {
         var evaluation = point.Evaluation;
-        var stresses = result.Directions.Zip(evaluation.Severities, (d, severity) => new NamedSeverity(d.Name, severity));
+        var stresses = result.Directions.Zip(evaluation.Severities, (d, size) => new NamedSeverity(d.Name, size));
         return new ReportedPoint(
             [.. stresses.Where(stress => stress.Severity > 0)], evaluation.Distance, point.LastPassDistance,
             point.FirstFailureDistance, result.CreateText().DescribeViolation(evaluation));

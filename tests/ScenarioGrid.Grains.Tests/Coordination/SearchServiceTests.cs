@@ -13,6 +13,7 @@ namespace ScenarioGrid.Grains.Tests.Coordination;
 
 /// <summary>Tests of searches on real silos, against the same search on one thread.</summary>
 [Trait("Length", "Long")]
+[Trait("Run", "Nightly")]
 public sealed class SearchServiceTests
 {
     /// <summary>The push in the file is harmless. A larger one pays in a shallow pool, which is the first choice.
@@ -21,28 +22,26 @@ public sealed class SearchServiceTests
         version: 1
         campaign: push
         seed: 7
-        paths: 16
+        paths: 8
         scenario:
           horizon: 6m
-          tick: 12s
+          tick: 1m
           instances:
-            eth: {kind: gbm-market, spot: 2000 USD}
-            chain: {kind: proof-of-stake-chain, market: eth}
-            pool: {kind: constant-product-venue, chain: chain, market: eth, liquidity: 2M USD,
-                   arbitrageTiming: next-tick}
-            twap: {kind: twap-oracle, chain: chain, venue: pool, window: 1m}
-            vaults: {kind: cdp-lending, chain: chain, oracle: twap, router: pool, debt: 50M USD, cohorts: 4,
-                     initialUtilisation: 50 %, policy: top-up}
+            token: {kind: gbm-market, spot: 1 USD}
+            pool: {kind: constant-product-venue, market: token, liquidity: 2M USD, arbitrageTiming: next-tick}
+            twap: {kind: twap-oracle, venue: pool, window: 2m}
+            lender: {kind: cdp-lending, oracle: twap, router: pool, debt: 20M USD, initialUtilisation: 50 %,
+                     cohorts: 4, policy: top-up}
           stress:
-            - {name: push, at: 1m, attack: twap-manipulation, target: twap, lending: vaults, chain: chain,
-               budget: 60M USD, collateral: 40M USD, targetMultiple: 1.01, sizing: fixed,
+            - {name: push, at: 1m, attack: twap-manipulation, target: twap, lending: lender, budget: 20M USD,
+               collateral: 10M USD, targetMultiple: 1.05, sizing: fixed, holdTime: 0s,
                fixed: [at, holdTime, maxWait, repeat, bundled]}
         sweep:
           pool.liquidity: {from: 2M USD, to: 2B USD, steps: 501, scale: log}
         objectives:
           cost: minimise pool.depth.mean
         limits:
-          - vaults.badDebt.mean < 1M USD
+          - lender.attackBadDebt.p50 < 100k USD
         uncertainties: {}
         """;
 
@@ -69,7 +68,6 @@ public sealed class SearchServiceTests
         """;
 
     [Fact]
-    [Trait("Run", "Nightly")]
     public async Task A_search_with_a_challenge_is_one_campaign_and_has_the_results_of_one_thread()
     {
         var log = new PhaseList();

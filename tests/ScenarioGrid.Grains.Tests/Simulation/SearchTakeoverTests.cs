@@ -64,12 +64,12 @@ public sealed class SearchTakeoverTests
         Assert.Null(simulation.Run());
         Assert.Equal([faulty.Name], simulation.Store.FaultySilos);
         Assert.True(simulation.Store.Checker is { Completed: 1, UndetectedWrong: 0, Disputed: 0 });
-        Assert.Equal(0, simulation.Store.Contents.GetCountersAsync(StoreKeys.Counters(ReadRecord(simulation).Id))
-            .Result.GetValueOrDefault(CounterNames.Failed));
+        Assert.Equal(0, CountFailed(simulation));
     }
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Every_search_ends_with_correct_results_under_random_faults()
     {
         var completed = 0;
@@ -102,6 +102,9 @@ public sealed class SearchTakeoverTests
 
     private static CampaignRecord ReadRecord(Simulation simulation) =>
         CampaignRecord.Read(Read(simulation, StoreKeys.Campaign(simulation.Executions.Keys.First().Campaign))!);
+
+    private static long CountFailed(Simulation simulation) => simulation.Store.Contents
+        .GetCountersAsync(StoreKeys.Counters(ReadRecord(simulation).Id)).Result.GetValueOrDefault(CounterNames.Failed);
 
     private static string[] ListVariants(Simulation simulation) =>
         simulation.Store.Contents.GetMembersAsync(StoreKeys.Variants(ReadRecord(simulation).Id)).Result;

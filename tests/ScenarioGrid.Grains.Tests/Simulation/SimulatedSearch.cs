@@ -6,7 +6,7 @@ using ScenarioGrid.Grains.JobStore;
 
 namespace ScenarioGrid.Grains.Tests.Simulation;
 
-/// <summary>A search that finds every cell of its campaign. Each is a round with a variant and numbered cases.</summary>
+/// <summary>A search that finds every cell. Each is a round with a variant and numbered cases.</summary>
 internal sealed class SimulatedSearch(SimulatedDecision decisions, PlanCache plans) : ISearchService
 {
     public async Task<SearchOutcome> RunAsync(
