@@ -107,11 +107,11 @@ public sealed class SearchServiceTests
     [Fact]
     public async Task A_reverse_stress_test_is_one_campaign_and_has_the_report_of_one_thread()
     {
-        var result = await ReverseStressTest.RunAndAssessAsync(Read(OracleText), 0, new LocalSearchHost(1, default));
-        var expected = ReverseStressReport.Create(result!, cell: 0);
+        var result = await ReverseStressTest.RunAndAssessAsync(Read(OracleText), 2, new LocalSearchHost(1, default));
+        var expected = ReverseStressReport.Create(result!, cell: 2);
         await using var cluster = await TestCluster.Start(silos: 2);
 
-        var status = await RunAsync(cluster, new CampaignSubmission(OracleText, 64) { FollowUp = "reverse-stress-0" });
+        var status = await RunAsync(cluster, new CampaignSubmission(OracleText, 64) { FollowUp = "reverse-stress-2" });
 
         Assert.NotEmpty(expected.Points);
         Assert.Equal(expected.ToBytes(), await cluster.Service.GetDecisionAsync(status.Campaign, Caller.Local));
