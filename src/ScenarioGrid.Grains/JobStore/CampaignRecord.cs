@@ -14,7 +14,7 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <param name="Id">The campaign's id.</param>
 /// <param name="Owner">The user who submitted the campaign.</param>
 /// <param name="Engine">Version of the engine that computes the campaign. Silos with another version ignore it.</param>
-/// <param name="Cells">Number of cells in the sweep.</param>
+/// <param name="Cells">Number of cells in the sweep, or 0 for a search.</param>
 /// <param name="Priority">The campaign's share of the workers.</param>
 /// <param name="ContentHash">Hash of the submission.</param>
 /// <param name="SubmittedMs">Time of acceptance, by the store's clock.</param>
@@ -25,6 +25,18 @@ public sealed record CampaignRecord(
 
     /// <summary>True if a monitor has submitted the campaign, and false if a person has.</summary>
     public bool IsOfMonitor { get; init; }
+
+    /// <inheritdoc cref="CampaignStatus.IsSearch"/>
+    [JsonIgnore]
+    public bool IsSearch => Cells == 0;
+
+    /// <summary>The content hash of the search that has become this campaign, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? SearchHash { get; init; }
+
+    /// <summary>The hash of what the owner has submitted. The same submission finds this campaign again.</summary>
+    [JsonIgnore]
+    public string SubmittedHash => SearchHash ?? ContentHash;
 
     /// <summary>Size of one cell. It is stored so that cells can be assigned without parsing the campaign.</summary>
     public CellSize Size { get; init; }
@@ -207,18 +219,31 @@ public readonly record struct CellSize(long PathTicks, long SlicePathTicks, long
     /// <summary>Returns the memory that the store needs for a number of cells and all that follows, in bytes.</summary>
     public long GetStoreBytes(long cells) => cells * ResultBytes + DecisionBytes + RecordBytes + ValueBytes;
 
+    /// <summary>Returns the number of results that a search of a campaign is assumed to keep.</summary>
+    internal static long CountSearchedCells(ScenarioPlan plan) => Math.Clamp(2 * plan.Cells.Count, 500, 2000);
+
+    /// <summary>Returns the size with room for the cells, the variants and the record of a search.</summary>
+    internal CellSize WithSearch(ScenarioPlan plan)
+    {
+        const long AssumedVariants = 32;
+        var cells = CountSearchedCells(plan);
+        var searchBytes = cells * (ResultBytes + CaseKeyBytes) + AssumedVariants * plan.Campaign.Text.Length;
+        return WithRecord(plan, cells) with { DecisionBytes = DecisionBytes + searchBytes };
+    }
+
     /// <summary>Returns the size with room for the record of a campaign.</summary>
-    internal CellSize WithRecord(ScenarioPlan plan)
+    internal CellSize WithRecord(ScenarioPlan plan, long? searchedCells = null)
     {
         // Compressed, the examples need a third of this. A revised result is as large as a swept one.
         const int FixedBytes = 128 << 10;
         const int MeasureBytes = 200;
         const int ReadingBytes = 200;
         const int RevisedCells = 32;
-        var shown = Math.Min(plan.Cells.Count, SweepDecision.GetCapacity(plan.Campaign));
+        var cells = searchedCells ?? plan.Cells.Count;
+        var shown = Math.Min(cells, SweepDecision.GetCapacity(plan.Campaign));
         var readings = shown * (1 + plan.Campaign.CriterionStatistics().Count);
         var reports = FixedBytes + (long)plan.Campaign.Measures.Count * MeasureBytes + readings * ReadingBytes;
-        return this with { RecordBytes = reports + plan.Cells.Count + Math.Min(shown, RevisedCells) * ResultBytes };
+        return this with { RecordBytes = reports + cells + Math.Min(shown, RevisedCells) * ResultBytes };
     }
 
     /// <summary>Returns the size with the mean of the stored results, once a shard of them shows it.</summary>
