@@ -1,4 +1,4 @@
-// A Redis and silos on this machine, for workers.mjs and soak.mjs.
+// A Redis and silos on this machine, for the other scripts.
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -25,7 +25,9 @@ export class LocalCluster {
   token = `sg_${randomBytes(32).toString('hex')}`;
   headers = { Authorization: `Bearer ${this.token}` };
 
-  constructor() {
+  // The silos run `dotnet` with these arguments.
+  constructor(siloProgram = [join(tool, 'ScenarioGrid.Silo.dll')]) {
+    this.siloProgram = siloProgram;
     const hash = createHash('sha256').update(this.token).digest('hex');
     writeFileSync(join(this.folder, 'tokens'), `local operator ${hash} 2999-01-01T00:00:00Z\n`, { mode: 0o600 });
     process.on('exit', () => this.children.forEach(child => child.kill('SIGKILL')));
@@ -35,7 +37,7 @@ export class LocalCluster {
 
   launch(name, command, options, environment) {
     const log = openSync(join(this.folder, `${name}.log`), 'a');
-    const flags = Object.entries(options).flatMap(([key, value]) => [`--${key}`, `${value}`]);
+    const flags = Object.entries(options).flatMap(([key, value]) => value === null ? [] : [`--${key}`, `${value}`]);
     const child = spawn(command[0], [...command.slice(1), ...flags],
       { cwd: this.folder, env: { ...process.env, ...environment }, stdio: ['ignore', log, log] });
     child.exited = once(child, 'exit');
@@ -44,7 +46,7 @@ export class LocalCluster {
   }
 
   // Starts silo n, from 0 to 4, and waits until it is ready. Start one silo at a time, because silos that start
-  // together on few cores can be slow enough to declare each other dead.
+  // together on few cores can be slow enough to declare each other dead. A setting of null has its default.
   async startSilo(n, settings, variables = {}) {
     const port = this.port + 1 + n;
     const http = `http://127.0.0.1:${port + 10}`;
@@ -57,7 +59,7 @@ export class LocalCluster {
       SCENARIOGRID_PLUGINS: sleeperPlugin, DOTNET_ThreadPool_UnfairSemaphoreSpinLimit: '0',
       SCENARIOGRID_PORTS_UNSAFE: 'true', SCENARIOGRID_REUSE: '0', ...variables,
     };
-    const child = this.launch(`silo${n}`, ['dotnet', join(tool, 'ScenarioGrid.Silo.dll')], options, environment);
+    const child = this.launch(`silo${n}`, ['dotnet', ...this.siloProgram], options, environment);
     const deadline = Date.now() + maxStartMilliseconds;
     while (!await fetch(`${http}/health/ready`).then(response => response.ok, () => false)) {
       if (child.exitCode !== null || Date.now() > deadline) throw new Error(`A silo did not start: ${this.folder}`);

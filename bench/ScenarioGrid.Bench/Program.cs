@@ -17,8 +17,6 @@ return args switch
     ["reference", .. var rest] => ReferenceRun.Run(rest),
     ["cells", .. var rest] => EmptyCells.Run(rest),
     ["survival", .. var rest] => SurvivalRun.Run(rest),
-    ["critical-path", var file, .. var workers] =>
-        CriticalPath.Run(file, workers is [] ? [1, 64] : Array.ConvertAll(workers, int.Parse)),
     ["checks", var file, .. var overrides] => CheckCosts.Run(Load(file, overrides)),
     ["draws", var file, var count] => CheckCosts.RunDraws(Load(file, []), int.Parse(count)),
     ["search", var folder] => SearchCheck.Run(folder),
@@ -54,7 +52,6 @@ static int Usage()
                bench tail FILE [--cell N] [--seeds N]                                     test stratified sampling
                bench survival RUN_FOLDER... [--paths N] [--cases N] [--tactics N] [--seed N]
                                                                                           test recommendations
-               bench critical-path FILE [WORKERS...]                                      bound the speed-up
                bench checks FILE [KEY=VALUE...]                                           time each check
                bench draws FILE COUNT                                                     time continued draws
                bench search RUN_FOLDER                                                    compare search with full run
