@@ -21,7 +21,8 @@ const usage = `usage: node bench/replay.mjs FILE --tape FOLDER --tool FOLDER... 
 Environment: HOOK (another ScenarioGrid.Bench.dll), KEEP (keeps the logs and the runs).
 Build bench/ScenarioGrid.Bench with -c Release first.`;
 
-const hook = resolve(process.env.HOOK ?? join(root, 'bench/ScenarioGrid.Bench/bin/Release/net11.0/ScenarioGrid.Bench.dll'));
+const benchFolder = join(root, 'bench/ScenarioGrid.Bench/bin/Release/net11.0');
+const hook = resolve(process.env.HOOK ?? join(benchFolder, 'ScenarioGrid.Bench.dll'));
 const maxRecordings = 12;
 const clockTicksPerSecond = 100;
 
@@ -59,13 +60,13 @@ function readCpuSeconds(pid) {
   return (Number(user) + Number(system)) / clockTicksPerSecond;
 }
 
-// Runs the command line in a folder, and returns the hashes of the run that it has stored there.
+// Runs the command line in a folder, and returns the hashes and the phases of the run that it has stored there.
 async function runClient(program, folder, args, variables) {
   const runs = join(folder, 'runs');
   rmSync(runs, { recursive: true, force: true });
   const env = { ...process.env, XDG_CACHE_HOME: join(folder, 'cache'), SCENARIOGRID_REUSE: '0', ...variables };
-  const child = spawn('dotnet', [program, ...args, resolve(file), '--runs', runs, '--progress', 'none', ...campaignOptions],
-    { env, stdio: ['ignore', 'ignore', 'pipe'] });
+  const common = [resolve(file), '--runs', runs, '--progress', 'none', ...campaignOptions];
+  const child = spawn('dotnet', [program, ...args, ...common], { env, stdio: ['ignore', 'ignore', 'pipe'] });
   const end = () => child.kill('SIGKILL');
   process.on('exit', end);
   const [errors] = await Promise.all([child.stderr.toArray(), once(child, 'exit')]);
@@ -73,23 +74,33 @@ async function runClient(program, folder, args, variables) {
   const reports = globSync(join(runs, '*/report.json'));
   if (reports.length !== 1) throw new Error(`${args[0]} has stored ${reports.length} reports:\n${errors.join('')}`);
   const { provenance, ...report } = JSON.parse(readFileSync(reports[0], 'utf8'));
-  return {
+  const hashes = {
     results: provenance.resultHash.slice(0, 16),
     evidence: hash(readFileSync(join(reports[0], '../decision.bin'))),
     report: hash(JSON.stringify(report)),
   };
+  return { hashes, phases: JSON.parse(readFileSync(join(reports[0], '../manifest.json'), 'utf8')).phases ?? [] };
 }
 
 // Returns the hashes of a real run on one worker, which the first build makes once.
 async function getReference() {
-  const folder = join(tape, `reference-${hash(JSON.stringify([readFileSync(file, 'utf8'), options.command, campaignOptions]))}`);
+  const input = JSON.stringify([readFileSync(file, 'utf8'), options.command, campaignOptions]);
+  const folder = join(tape, `reference-${hash(input)}`);
   const stored = join(folder, 'hashes.json');
   if (!existsSync(stored) && options.reference) {
     console.log('making the reference');
     const command = options.command === 'submit' ? 'run' : options.command;
-    writeFileSync(stored, JSON.stringify(await runClient(programs[0], folder, [command, '--workers', '1'])));
+    const { hashes } = await runClient(programs[0], folder, [command, '--workers', '1']);
+    writeFileSync(stored, JSON.stringify(hashes));
   }
   return existsSync(stored) ? JSON.parse(readFileSync(stored, 'utf8')) : undefined;
+}
+
+// Returns one entry for each assignment in the log of a silo, including those that were withdrawn.
+function joinSlices(log) {
+  const assignments = Map.groupBy(log.filter(entry => !entry.coordinates), slice => slice.id);
+  return [...assignments.values()].map(slices =>
+    ({ ...slices.at(-1), began: slices[0].began, seconds: sum(slices.map(slice => slice.seconds)) }));
 }
 
 // Returns the chain of tasks that ends last. Each is preceded by the last one that had ended when it began.
@@ -124,23 +135,23 @@ class Cluster extends LocalCluster {
     const readCpu = () => this.children.map(child => readCpuSeconds(child.pid));
     const [before, began] = [readCpu(), Date.now()];
     const args = [options.command, '--cluster', this.silos[0].http, '--id', `replay-${++this.submissions}`];
-    const hashes = await runClient(this.program, this.folder, args,
+    const { hashes, phases } = await runClient(this.program, this.folder, args,
       { SCENARIOGRID_TOKEN: this.token, DOTNET_STARTUP_HOOKS: hook });
     const elapsed = (Date.now() - began) / 1000;
     const [redis, ...silos] = readCpu().map((seconds, n) => seconds - before[n]);
     const logs = this.silos.map(silo => this.readLog(silo, began));
     const coordinator = sum(silos.filter((_, n) => logs[n].some(entry => entry.coordinates)));
-    const tasks = logs.flatMap(log => [...Map.groupBy(log.filter(entry => !entry.coordinates), slice => slice.id).values()])
-      .map(slices => ({ ...slices.at(-1), began: slices[0].began, seconds: sum(slices.map(slice => slice.seconds)) }));
+    const tasks = logs.flatMap(joinSlices);
     const chain = findChain(tasks);
     return {
-      began, elapsed, hashes, tasks, chain, coordinator, redis, others: sum(silos) - coordinator, rounds: chain.length,
-      work: sum(tasks.map(task => task.seconds)), missing: tasks.filter(task => task.missing).length,
+      began, elapsed, hashes, phases, tasks, chain, coordinator, redis, others: sum(silos) - coordinator,
+      rounds: chain.length, work: sum(tasks.map(task => task.seconds)), missing: tasks.filter(task => task.missing).length,
     };
   }
 }
 
-function printChain({ began, chain, tasks }) {
+function printChain({ began, chain, tasks, phases }) {
+  console.log(`    path-ticks: ${phases.map(phase => `${phase.pathTicks} ${phase.name}`).join(', ')}`);
   const at = time => ((time - began) / 1000).toFixed(2).padStart(7);
   for (const task of chain) {
     const beside = tasks.filter(other => other.began < task.ended && other.ended > task.began).length - 1;
@@ -160,8 +171,9 @@ async function measureCluster(program, workers) {
     do {
       const run = await cluster.measure();
       const note = run.missing ? `, ${run.missing} missing` : '';
-      console.log(`  ${run.elapsed.toFixed(1)} s, ${run.work.toFixed(0)} s of work in ${run.tasks.length} assignments${note}, `
-        + `${run.rounds} rounds, load ${loadavg()[0].toFixed(1)}${cluster.submissions === 1 ? ', first of the cluster' : ''}`);
+      const cold = cluster.submissions === 1 ? ', first of the cluster' : '';
+      console.log(`  ${run.elapsed.toFixed(1)} s, ${run.work.toFixed(0)} s of work in ${run.tasks.length} assignments`
+        + `${note}, ${run.rounds} rounds, load ${loadavg()[0].toFixed(1)}${cold}`);
       expected ??= run.hashes;
       if (!isDeepStrictEqual(run.hashes, expected)) {
         throw new Error(`The hashes are ${JSON.stringify(run.hashes)} instead of ${JSON.stringify(expected)}.`);
