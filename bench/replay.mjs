@@ -145,7 +145,8 @@ class Cluster extends LocalCluster {
     const chain = findChain(tasks);
     return {
       began, elapsed, hashes, phases, tasks, chain, coordinator, redis, others: sum(silos) - coordinator,
-      rounds: chain.length, work: sum(tasks.map(task => task.seconds)), missing: tasks.filter(task => task.missing).length,
+      rounds: chain.length, work: sum(tasks.map(task => task.seconds)),
+      missing: tasks.filter(task => task.missing).length,
     };
   }
 }

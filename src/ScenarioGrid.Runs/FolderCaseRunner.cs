@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Runs;
@@ -12,6 +13,9 @@ public sealed class FolderCaseRunner(RunFolder folder, ICaseRunner inner) : ICas
     public int Workers => inner.Workers;
 
     /// <inheritdoc/>
+    public double SecondsPerPathTick => inner.SecondsPerPathTick;
+
+    /// <inheritdoc/>
     public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) => inner.Run(requests);
 
     /// <inheritdoc/>
@@ -19,5 +23,12 @@ public sealed class FolderCaseRunner(RunFolder folder, ICaseRunner inner) : ICas
     {
         folder.Work.Begin(name);
         inner.BeginStep(name);
+    }
+
+    /// <inheritdoc/>
+    public void Follow(Func<Outlook?> getOutlook)
+    {
+        folder.Work.GetOutlook = getOutlook;
+        inner.Follow(getOutlook);
     }
 }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
@@ -22,6 +23,9 @@ internal sealed class ReplayedAssignment(
 
     /// <summary>The time after which a worker that waits for a recording reports that it is alive.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(3);
+
+    /// <summary>The second condition for handing a cell back, or null in a build that lacks it.</summary>
+    private static readonly MethodInfo? JoinCondition = typeof(DivisionPolicy).GetMethod("AreJoinsAffordable");
 
     private static readonly ConditionalWeakTable<ScenarioPlan, string> PlanKeys = [];
 
@@ -148,7 +152,8 @@ internal sealed class ReplayedAssignment(
         var pathTicks = (long)slice.Own.PathTicks;
         var policy = services.GetRequiredService<DivisionPolicy>();
         _mayHandBack = false;
-        _isHandedBack = slice.Result is [] && policy.IsExpensive(sweep, slice.Own.Seconds, pathTicks);
+        _isHandedBack = slice.Result is [] && policy.IsExpensive(sweep, slice.Own.Seconds, pathTicks)
+            && JoinCondition?.Invoke(policy, [sweep, slice.Own.Seconds / pathTicks]) is not false;
         _pathTicks = _isHandedBack ? pathTicks : 0;
         return _isHandedBack ? slice.Own : default;
     }
@@ -158,7 +163,8 @@ internal sealed class ReplayedAssignment(
     {
         var cell = Cell;
         var request = reference.Case;
-        var take = Find(request ?? $"cell {cell}", () => new TaskRecorder(_tape, sweep, request, cell).Record());
+        var take = Find(
+            request ?? $"cell {cell}", () => new TaskRecorder(_tape, CreatePlan, request is not null, cell).Record());
         if (take is null)
         {
             return null;
@@ -175,6 +181,15 @@ internal sealed class ReplayedAssignment(
 
         return task;
     }
+
+    /// <remarks>Only the silo knows a variant of the campaign. It uses another thread, whose time is lost.</remarks>
+    private ScenarioPlan CreatePlan() => reference.Case switch
+    {
+        null => sweep,
+        var json when json.Contains("\"Variant\":", StringComparison.Ordinal) =>
+            services.GetRequiredService<PlanCache>().GetAsync(reference).GetAwaiter().GetResult(),
+        var json => CaseSimulator.CreatePlan(sweep.Campaign, CaseRequest.FromJson(json), sweep.BlockPaths),
+    };
 
     /// <summary>Reads the cluster's values of the first paths of a range, and returns the first one that it lacks.
     /// </summary>

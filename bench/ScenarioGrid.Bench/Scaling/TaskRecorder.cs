@@ -22,16 +22,14 @@ internal sealed class TaskRecorder : IRecordStore
     private double _seconds;
 
     /// <param name="tape">The tape.</param>
-    /// <param name="sweep">The campaign's plan.</param>
-    /// <param name="request">A case as JSON, or null for a cell of the sweep.</param>
+    /// <param name="createPlan">Returns the plan of the sweep or of the case. Its time counts.</param>
+    /// <param name="isCase">False for a cell of the sweep.</param>
     /// <param name="cell">The cell number.</param>
-    public TaskRecorder(Tape tape, ScenarioPlan sweep, string? request, long cell)
+    public TaskRecorder(Tape tape, Func<ScenarioPlan> createPlan, bool isCase, long cell)
     {
         _tape = tape;
-        _isCase = request is not null;
-        _plan = request is null
-            ? sweep
-            : CaseSimulator.CreatePlan(sweep.Campaign, CaseRequest.FromJson(request), sweep.BlockPaths);
+        _isCase = isCase;
+        _plan = createPlan();
         var instances = ScenarioFactory.CreateInstances(_plan);
         _runner = new CellRunner(_plan, instances, [cell]) { Store = new SimulationStore(this) };
     }

@@ -2,6 +2,7 @@ using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Changes;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
@@ -35,6 +36,7 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
+        (runner as OutlookRunner)?.Observe(swept);
         var alternatives = new Alternatives();
         var steps = CreateSteps(new MorePathsStep(alternatives.FindUndecided), alternatives, readSwept);
         var decided = Apply(steps, swept, runner, stop);
@@ -79,6 +81,7 @@ public static class DecisionProcess
 
             stop.ThrowIfCancellationRequested();
             state = state.With(added);
+            (runner as OutlookRunner)?.Observe(state);
         }
     }
 

@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.Sensitivity;
@@ -144,6 +145,8 @@ public sealed class SweepDecision
             return SearchWork(Results, runner, stop);
         }
 
+        using var followed = new OutlookRunner(_campaign, runner, forReport, TimeProvider.System);
+        runner = followed;
         var evidence = DecisionProcess.Run(_campaign, Results, KeepsAllCells ? null : readSwept, runner, stop);
         if (!forReport)
         {

@@ -1,10 +1,9 @@
-using ScenarioGrid.Analysis.Assumptions;
-using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Pareto;
+using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.StressMaps;
-using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
@@ -12,8 +11,10 @@ namespace ScenarioGrid.Analysis.Forecasting;
 
 /// <summary>The predicted time of a whole run on cores like those of this machine.</summary>
 /// <remarks>
-/// A <see cref="PilotRun"/> measures the time of a tick and the share of the cells that fail.
-/// The work after the sweep follows from its budgets.
+/// A <see cref="PilotRun"/> measures the time of a tick and the share of the cells that fail, and a
+/// <see cref="SmallCasePilot"/> the time of the checks' cases. The work after the sweep depends on what the checks
+/// find, so there are three courses. In the shortest, no configuration reaches the checks. In the expected one, one
+/// does if the pilot run has not ruled that out. In the longest, several do, and the extra paths are used up.
 /// </remarks>
 public sealed class RunForecast
 {
@@ -29,50 +30,56 @@ public sealed class RunForecast
     /// <summary>The CPU seconds for starting and stopping a silo (measured).</summary>
     private const double SiloSeconds = 2;
 
-    /// <summary>The extra paths and the completion of stopped cells, as a share of an exhaustive sweep (assumed).
-    /// </summary>
-    private const double RefinementShare = 0.1;
+    /// <summary>The configurations that are searched and checked in the longest course (assumed).</summary>
+    private const int MaxCheckedCells = 3;
 
-    /// <summary>The batches in which that work is done (assumed).</summary>
-    private const int RefinementBatches = 3;
+    /// <summary>The rounds in which undecided limits get extra paths (assumed).</summary>
+    private const int ExtraPathRounds = 4;
 
-    /// <summary>The number of cells that the report simulates again for its fan charts and feedback loops.</summary>
-    private const int RerunCells = 4;
-
-    /// <summary>The rounds of draws that test the assumed inputs (assumed).</summary>
-    private const int AssumptionBatches = 12;
-
-    /// <summary>The time of a draw or a tactic with few paths, in paths of a full block (measured).</summary>
-    private const int SmallCasePaths = 32;
-
-    /// <summary>The steps of the searches for conditions, each a full case (assumed).</summary>
-    private const int BisectionBatches = 12;
-
-    /// <summary>The most work of those searches, as a share of an exhaustive sweep (assumed).</summary>
-    private const double BisectionShare = 0.25;
+    /// <summary>The factor by which a short pilot run may misjudge the speed (assumed).</summary>
+    private const double TimingError = 1.5;
 
     private readonly ForecastStage _sweep;
-    private readonly ForecastStage[] _checks;
+
+    /// <summary>The work after the sweep in each course. Its parts run in sequence, their stages side by side.
+    /// </summary>
+    private readonly ForecastStage[][] _shortest;
+    private readonly ForecastStage[][] _expected;
+    private readonly ForecastStage[][] _longest;
 
     /// <summary>Creates the forecast from the measurements of a pilot run.</summary>
     /// <param name="campaign">The campaign.</param>
     /// <param name="pilot">The results of some cells on their first paths.</param>
-    /// <param name="rate">The CPU seconds for one tick of one path.</param>
-    internal RunForecast(Campaign campaign, IReadOnlyList<CellResult> pilot, double rate)
+    /// <param name="costs">The times of its simulations.</param>
+    /// <param name="hasUnfinishedStress">True if a stress outlasts the horizon.</param>
+    internal RunForecast(Campaign campaign, IReadOnlyList<CellResult> pilot, TaskCosts costs, bool hasUnfinishedStress)
     {
         var (swept, exhaustive) = CountPaths(campaign, pilot);
-        var secondsPerPath = rate * campaign.Ticks;
-        var timeStep = TimeStepChecker.EstimatePathTicks(campaign, exhaustive);
-        SecondsPerPathTick = rate;
+        SecondsPerPathTick = costs.PathSeconds / campaign.Ticks;
         SweepPathTicks = swept * campaign.Ticks;
-        _sweep = new ForecastStage(SweepSeconds, secondsPerPath * CountSerialPaths(campaign));
-        _checks =
-        [
-            .. PredictDecision(campaign, exhaustive, secondsPerPath),
-            new(rate * timeStep.Total, rate * timeStep.Longest),
-            PredictReruns(campaign, secondsPerPath),
-        ];
         Omissions = [.. ListOmissions(campaign)];
+        _sweep = costs.PredictCases(swept, CountSweepRounds(campaign));
+
+        var work = new CheckWork(campaign, exhaustive, costs, hasUnfinishedStress);
+        ForecastStage[] closing = [PredictTimeStep(campaign, exhaustive, costs), work.Report];
+        _shortest = [closing];
+        if (campaign.Limits.Count == 0)
+        {
+            _expected = _shortest;
+            _longest = [[work.Refinement], closing];
+            return;
+        }
+
+        ForecastStage[] checks = [work.HiddenLosses, work.Assumptions, work.Confirmation];
+        closing = [.. closing, work.RiskReduction];
+        _expected = MayPass(campaign, pilot)
+            ? [[work.Refinement], [work.Searches], [.. checks, .. closing]]
+            : [[work.Refinement], [work.Search], closing];
+
+        var extraPaths = costs.PredictCases(PathBudget.GetTotal(campaign, (long)exhaustive), ExtraPathRounds);
+        var cells = (int)Math.Min(MaxCheckedCells, new CellGrid(campaign.Sweep, campaign.Seed).Count);
+        var checkedCells = Enumerable.Repeat<ForecastStage[][]>([[work.Searches], checks], cells).SelectMany(p => p);
+        _longest = [[work.Refinement + extraPaths], .. checkedCells, [work.Conditions], closing];
     }
 
     /// <summary>The mean CPU seconds for one tick of one path in the sweep.</summary>
@@ -85,10 +92,10 @@ public sealed class RunForecast
     public double SweepSeconds => SecondsPerPathTick * SweepPathTicks;
 
     /// <summary>The CPU seconds of the checks after the sweep and of the reruns for the report.</summary>
-    public double CheckSeconds => _checks.Sum(stage => stage.CpuSeconds);
+    public double CheckSeconds => GetSeconds(_expected, workers: 1);
 
     /// <summary>The CPU seconds for starting, compiling and writing the report.</summary>
-    public double FixedSeconds { get; private init; }
+    public double FixedSeconds => SerialSeconds + WarmUpSeconds;
 
     /// <summary>The work that the run may need, but that the forecast does not include.</summary>
     public IReadOnlyList<string> Omissions { get; }
@@ -96,9 +103,21 @@ public sealed class RunForecast
     /// <summary>The CPU seconds of the whole run.</summary>
     public double CpuSeconds => SweepSeconds + CheckSeconds + FixedSeconds;
 
-    /// <summary>Returns the duration of the run in seconds, if each worker has an otherwise idle core.</summary>
-    public double GetSeconds(int workers) =>
-        _sweep.GetSeconds(workers) + _checks.Sum(stage => stage.GetSeconds(workers)) + FixedSeconds;
+    /// <summary>The part of <see cref="FixedSeconds"/> that no worker shortens.</summary>
+    private double SerialSeconds { get; init; }
+
+    /// <summary>The other part, which the workers share. A running cluster has already spent it.</summary>
+    private double WarmUpSeconds { get; init; }
+
+    /// <summary>Returns the expected duration of the run in seconds, if each worker has an otherwise idle core.
+    /// </summary>
+    public double GetSeconds(int workers) => GetRunSeconds(_expected, workers);
+
+    /// <summary>Returns the duration if no configuration reaches the checks.</summary>
+    public double GetLeastSeconds(int workers) => GetRunSeconds(_shortest, workers) / TimingError;
+
+    /// <summary>Returns the duration if several configurations are checked.</summary>
+    public double GetMostSeconds(int workers) => GetRunSeconds(_longest, workers) * TimingError;
 
     /// <summary>Returns the number of workers beyond which more save at most <see cref="MinSaving"/>.</summary>
     public int CountUsefulWorkers()
@@ -113,9 +132,15 @@ public sealed class RunForecast
         var pilot = new PilotRun(campaign);
         var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
         var silo = SingleThreadCellSource.IsSuitable(campaign, cells) ? 0 : SiloSeconds;
-        return new RunForecast(campaign, pilot.Results, pilot.Rate)
+        var pathSeconds = pilot.Rate * campaign.Ticks;
+        var sound = campaign.Limits.Count > 0 ? pilot.Results.FirstOrDefault(result => result.Error is null) : null;
+        var (costs, hasUnfinishedStress) = sound is null
+            ? (TaskCosts.FromPath(pathSeconds, TaskCosts.UsualContinuationFactor), true)
+            : SmallCasePilot.Run(campaign, sound.Cell, pathSeconds);
+        return new RunForecast(campaign, pilot.Results, costs, hasUnfinishedStress)
         {
-            FixedSeconds = StartAndReportSeconds + silo + pilot.CompilationSeconds,
+            SerialSeconds = StartAndReportSeconds,
+            WarmUpSeconds = silo + pilot.CompilationSeconds,
         };
     }
 
@@ -161,60 +186,46 @@ public sealed class RunForecast
 
     private static IEnumerable<string> ListOmissions(Campaign campaign)
     {
-        yield return "the set-up of each case and the size of the report, which grow with the instances";
-        if (campaign.Limits.Count > 0)
-        {
-            yield return "the ticks after the horizon, through which the checks follow late losses";
-            yield return "most of the extra paths for undecided limits";
-            yield return "the checks of further configurations, if the first ones fail";
-        }
-
+        yield return "the coordinator's own work and the size of the report, which grow with the instances";
         if (StressMapper.IsDefaultFor(campaign))
         {
             yield return "the stress map";
         }
     }
 
-    private static int GetBlockPaths(Campaign campaign) => Math.Min(ScenarioPlan.DefaultBlockPaths, campaign.Paths);
+    /// <summary>Returns false if the pilot run has seen every cell that could be checked breach a limit.</summary>
+    private static bool MayPass(Campaign campaign, IReadOnlyList<CellResult> pilot)
+    {
+        bool Breaches(CellResult result) => result.Error is not null
+            || result.EvaluateBaseLimits(campaign).Any(limit => limit.Verdict == Verdict.Fail)
+            || result.StressCases.SelectMany(criteria => StressCaseVerdict.Evaluate(campaign, criteria))
+                .Any(limit => limit.Verdict == Verdict.Fail);
 
-    /// <summary>Returns the paths of a cell that run in sequence: one block for each test of each case.</summary>
-    private static double CountSerialPaths(Campaign campaign)
+        return campaign.Proposal is { } proposal
+            ? !pilot.Any(result => result.Cell == proposal && Breaches(result))
+            : pilot.Count(Breaches) < new CellGrid(campaign.Sweep, campaign.Seed).Count;
+    }
+
+    /// <summary>Returns the rounds of a cell: its first time slice, and each test of its base case and of the others.
+    /// </summary>
+    private static double CountSweepRounds(Campaign campaign)
     {
         var doublings = Racing.AppliesTo(campaign)
             ? Math.Ceiling(Math.Log2((double)campaign.Paths / Racing.GetFirstPaths(campaign)))
             : 0;
-        return (1 + campaign.StressCases.All.Count) * (1 + doublings) * GetBlockPaths(campaign);
+        return 1 + (campaign.StressCases.All.Count > 0 ? 2 : 1) * (1 + doublings);
     }
 
-    /// <summary>Predicts the further paths, the tactic searches, the assumed inputs and the bisections.</summary>
-    private static ForecastStage[] PredictDecision(Campaign campaign, double exhaustive, double secondsPerPath)
+    private static ForecastStage PredictTimeStep(Campaign campaign, double exhaustive, TaskCosts costs)
     {
-        if (campaign.Limits.Count == 0)
-        {
-            return [];
-        }
-
-        ForecastStage Create(double paths, double serial) => new(secondsPerPath * paths, secondsPerPath * serial);
-
-        // Typically one configuration is confirmed, and another is refuted.
-        var assumptionPaths = 2.0 * JointDraws.EstimatePaths(campaign.Paths);
-        var tacticPaths = TacticBudget.EstimatePaths(campaign, exhaustive);
-        var bisectionPaths = Math.Min((double)BisectionBatches * campaign.Paths, BisectionShare * exhaustive);
-        return
-        [
-            Create(RefinementShare * exhaustive, RefinementBatches * GetBlockPaths(campaign)),
-            Create(tacticPaths, TacticBudget.EstimateBatches(campaign) * SmallCasePaths),
-            Create(assumptionPaths, AssumptionBatches * SmallCasePaths),
-            Create(bisectionPaths, BisectionBatches * GetBlockPaths(campaign)),
-        ];
+        var (total, longest) = TimeStepChecker.EstimatePathTicks(campaign, exhaustive);
+        var length = longest / CoupledSimulation.BlockPaths / campaign.Ticks;
+        return total > 0 ? costs.PredictCases(total / campaign.Ticks / length, rounds: 1, length) : default;
     }
 
-    private static ForecastStage PredictReruns(Campaign campaign, double secondsPerPath)
-    {
-        var cells = new CellGrid(campaign.Sweep, campaign.Seed).Count;
-        var costCells = campaign.Costs.Count > 0 ? Math.Min(cells, 2) : 0;
-        var paths = Math.Min(RerunCells, 2 * cells) * DiagnosticReruns.GetPathCount(campaign)
-            + costCells * campaign.Paths;
-        return new ForecastStage(secondsPerPath * paths, secondsPerPath * ScenarioPlan.DefaultBlockPaths);
-    }
+    private static double GetSeconds(ForecastStage[][] course, int workers) =>
+        course.Sum(part => ForecastStage.GetSeconds(part, workers));
+
+    private double GetRunSeconds(ForecastStage[][] course, int workers) =>
+        _sweep.GetSeconds(workers) + GetSeconds(course, workers) + SerialSeconds + WarmUpSeconds / workers;
 }

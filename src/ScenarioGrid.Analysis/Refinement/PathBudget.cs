@@ -31,11 +31,13 @@ internal sealed record PathBudget(long Total, int MaxPathsPerCase)
             return new PathBudget(total, fitsInMemory);
         }
 
-        var swept = Racing.CountExhaustivePaths(campaign, results);
-        var perCase = MaxMultiplePerCase * campaign.Paths;
-        var oneCase = (MaxMultiplePerCase - 1L) * campaign.Paths;
-        return new PathBudget(Math.Max(swept / SweepDivisor, oneCase), Math.Min(perCase, fitsInMemory));
+        var perCase = Math.Min(MaxMultiplePerCase * campaign.Paths, fitsInMemory);
+        return new PathBudget(GetTotal(campaign, Racing.CountExhaustivePaths(campaign, results)), perCase);
     }
+
+    /// <summary>Returns the <see cref="Total"/>, given the paths of the sweep without racing.</summary>
+    public static long GetTotal(Campaign campaign, long swept) =>
+        campaign.ExtraPaths ?? Math.Max(swept / SweepDivisor, (MaxMultiplePerCase - 1L) * campaign.Paths);
 
     /// <summary>Returns the numbers of paths at which a case may be tested, from those of its first test.</summary>
     public int[] CreateStages(int firstPaths) =>

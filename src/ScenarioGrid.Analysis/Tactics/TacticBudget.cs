@@ -19,9 +19,6 @@ internal sealed class TacticBudget(DecisionState state)
 
     private const int GuaranteedPaths = SearchSize.MinPaths * GuaranteedTactics;
 
-    /// <summary>The typical batches of a search: its design, its pattern search and its confirmation.</summary>
-    private const int BatchesPerSearch = 12;
-
     private readonly long _total = (long)(ShareOfSweep * Racing.CountExhaustivePaths(state.Campaign, state.Results));
 
     /// <summary>True if enough is left for a search on which the recommendation does not depend.</summary>
@@ -49,9 +46,9 @@ internal sealed class TacticBudget(DecisionState state)
         return attacks == 0 ? 0 : Math.Max(ShareOfSweep * swept, guaranteed);
     }
 
-    /// <summary>Estimates the number of batches that the searches of a run simulate in sequence.</summary>
-    public static int EstimateBatches(Campaign campaign) =>
-        CountSearchedAttacks(campaign) * (1 + campaign.StressCases.All.Count) * BatchesPerSearch;
+    /// <summary>Returns the number of attacks that have a tactic to search.</summary>
+    public static int CountSearchedAttacks(Campaign campaign) =>
+        campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
 
     /// <summary>Returns the effort of a search in a further stress case: half of the guaranteed one.</summary>
     public static SearchSize GetBriefSize(AttackTarget target, int cellPaths) =>
@@ -66,7 +63,4 @@ internal sealed class TacticBudget(DecisionState state)
         var share = _total / (SearchesPerAttack * Math.Max(1, CountSearchedAttacks(state.Campaign)));
         return SearchSize.Create(target.Space, Math.Max(share, least), cellPaths);
     }
-
-    private static int CountSearchedAttacks(Campaign campaign) =>
-        campaign.Instances.Count(spec => spec.Kind.Tactics.Count > spec.PinnedTactics.Count);
 }

@@ -37,12 +37,18 @@ internal sealed class ClusterProgress(Terminal terminal)
 
         ReportProblem(status);
         var text = FormatProgress(status, silos?.Count(silo => silo.State is SiloSummary.Working or "draining"));
-        terminal.ShowProgress(new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
+        var update = IsSearch(status)
+            ? new ProgressUpdate(ProgressPhase.Search, text)
+            : new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
+            {
+                Fraction = GetCompletedFraction(status),
+            };
+        terminal.ShowProgress(update with
         {
             Step = status is { State: CampaignState.Auditing, Tasks: { } tasks }
                 ? tasks.Step
                 : FormatState(status.State),
-            Fraction = GetCompletedFraction(status),
+            Outlook = status.Tasks?.GetOutlook(),
             Rows = [.. (silos ?? []).Take(MaxSiloRows).Select(CreateRow)],
             IsLoggedByDefault = true,
         });
@@ -82,8 +88,8 @@ internal sealed class ClusterProgress(Terminal terminal)
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var open = status.Open > 0 ? Invariant($", {status.Open} open") : "";
-        var counts = Invariant($"{status.Done}/{status.Cells} configurations, {status.Failed} failed")
-            + $"{disputed}{passing}{open}{stored}{repeated}";
+        var cells = Invariant($"{status.Done}/{status.Cells} configurations, {status.Failed} failed");
+        var counts = $"{(IsSearch(status) ? "a search" : cells)}{disputed}{passing}{open}{stored}{repeated}";
         return $"{status.Campaign} {FormatState(status.State)}{duration}: {counts}{hash}{reason}"
             + $"; status: {status.Status.ToCode()}";
     }
@@ -92,6 +98,8 @@ internal sealed class ClusterProgress(Terminal terminal)
     public static string FormatState(CampaignState state) => state.ToString().ToLowerInvariant();
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+
+    private static bool IsSearch(CampaignStatus status) => status.Cells == 0;
 
     private static double GetCompletedFraction(CampaignStatus status) =>
         ProgressUpdate.GetShare(status.Done + (status.Tasks?.PartialCells ?? 0), status.Done, status.Cells);
@@ -124,9 +132,16 @@ internal sealed class ClusterProgress(Terminal terminal)
         var failed = status.Failed > 0 ? Invariant($"  failed {status.Failed}") : "";
         var state = status.State == CampaignState.Running ? "" : $"  {FormatState(status.State)}";
         var cells = Invariant($"configurations {status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
-        return status is { State: CampaignState.Auditing, Tasks: not null }
-            ? $"{status.DescribeTasks()}{count}{failed}"
-            : cells + eta + count + failed + state;
+        if (status is not { State: CampaignState.Auditing, Tasks: { } tasks })
+        {
+            return (IsSearch(status) ? "searching" : cells + eta) + count + failed + state;
+        }
+
+        // A narrow terminal cuts off the end of the line, so the outlook precedes the tasks.
+        return tasks.GetOutlook() is { } outlook
+            ? ProgressUpdate.ForStep(tasks.Step, outlook: outlook).Text
+                + Invariant($"  {tasks.Running} tasks running, {tasks.Ready} ready{count}{failed}")
+            : $"{status.DescribeTasks()}{count}{failed}";
     }
 
     private sealed record Sample(TimeSpan At, long Done);

@@ -36,6 +36,15 @@ internal sealed class LocalProgress(Terminal terminal, RunFolder run)
         }
     }
 
+    /// <summary>Shows the current phase again, with the time that is now left. Any thread may call this.</summary>
+    public void Refresh()
+    {
+        lock (_lock)
+        {
+            ShowPhase(_phase);
+        }
+    }
+
     /// <summary>Shows the phase that has begun. Any thread may call this.</summary>
     public void ShowPhase(string phase)
     {
@@ -44,7 +53,7 @@ internal sealed class LocalProgress(Terminal terminal, RunFolder run)
             _phase = phase;
             if (IsSweepShown && phase != WorkMeter.Sweep)
             {
-                terminal.ShowProgress(ProgressUpdate.ForStep(phase, _shown.PathTicks));
+                terminal.ShowProgress(ProgressUpdate.ForStep(phase, _shown.PathTicks, run.Work.GetOutlook()));
             }
         }
     }

@@ -35,20 +35,34 @@ internal sealed record ProgressUpdate(ProgressPhase Phase, string Text, long? Do
     /// <summary>The step within the phase, or null. A new step is always reported.</summary>
     public string? Step { get; init; }
 
+    /// <summary>The work that remains of the checks, or null.</summary>
+    public Outlook? Outlook { get; init; }
+
     /// <summary>The rows below the progress.</summary>
     public IReadOnlyList<ProgressRow> Rows { get; init; } = [];
 
     /// <summary>Whether redirected output contains the update even without <c>--progress</c>.</summary>
     public bool IsLoggedByDefault { get; init; }
 
-    /// <summary>Creates the progress of a step after the sweep, whose total work is unknown.</summary>
+    /// <summary>Creates the progress of a step after the sweep.</summary>
     /// <param name="step">The name of the step.</param>
     /// <param name="pathTicks">The path-ticks of the whole run so far, or 0 if they are not counted.</param>
-    public static ProgressUpdate ForStep(string step, long pathTicks = 0)
+    /// <param name="outlook">The work that remains, or null if it is unknown.</param>
+    public static ProgressUpdate ForStep(string step, long pathTicks = 0, Outlook? outlook = null)
     {
         var activity = step == WorkMeter.Report ? "preparing the report" : $"checking: {step}";
         var work = pathTicks > 0 ? $"  {Terminal.FormatCount(pathTicks)} simulated steps so far" : "";
-        return new ProgressUpdate(ProgressPhase.Decide, activity + work) { Step = step, IsLoggedByDefault = true };
+        return new ProgressUpdate(ProgressPhase.Decide, activity + (outlook is null ? work : Describe(outlook)))
+        {
+            Step = step, Outlook = outlook, IsLoggedByDefault = true,
+        };
+    }
+
+    /// <summary>Returns the time and the steps that remain, as a part of a line.</summary>
+    public static string Describe(Outlook outlook)
+    {
+        var time = outlook.SecondsLeft is { } seconds ? $"  about {Terminal.FormatDuration(seconds)} left" : "";
+        return outlook.DescribeLaterSteps() is { Length: > 0 } later ? $"{time}  then: {later}" : time;
     }
 
     /// <summary>Returns the completed share of a sweep. It reaches 1 only when every cell is done.</summary>

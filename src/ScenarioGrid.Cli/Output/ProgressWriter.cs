@@ -40,7 +40,11 @@ internal sealed class ProgressWriter(ProgressMode mode, TimeProvider time, Actio
         _lastWritten = time.GetTimestamp();
         var text = StyledText.Sanitise(update.Text);
         var phase = update.Phase.ToString().ToLowerInvariant();
-        Write(text, new { type = "progress", Seconds, phase, update.Done, update.Total, update.Fraction, text });
+        Write(text, new
+        {
+            type = "progress", Seconds, phase, update.Done, update.Total, update.Fraction,
+            stepsLeft = update.Outlook?.Steps, update.Outlook?.SecondsLeft, text,
+        });
         foreach (var row in showsRows ? update.Rows : [])
         {
             writeLine(StyledText.Sanitise(row.Text));

@@ -24,4 +24,15 @@ public sealed record TaskProgress(
     /// <summary>The estimated work in the unfinished cells, as a number of cells.</summary>
     [Id(5)]
     public double PartialCells { get; init; }
+
+    /// <summary>The step in progress and the known later ones, or null outside the checks after the sweep.</summary>
+    [Id(6)]
+    public string[]? StepsLeft { get; init; }
+
+    /// <summary>The estimated time of those steps, or null.</summary>
+    [Id(7)]
+    public double? SecondsLeft { get; init; }
+
+    /// <summary>Returns what remains of the checks, or null.</summary>
+    public Outlook? GetOutlook() => StepsLeft is [_, ..] ? new Outlook(StepsLeft, SecondsLeft) : null;
 }

@@ -98,7 +98,7 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     };
 
     /// <summary>Estimates the ticks of the continued case, without those that are shortened around stresses.</summary>
-    internal int EstimateTicks(TimeGrid grid)
+    public int EstimateTicks(TimeGrid grid)
     {
         var added = Math.Round((Horizon - grid.Horizon) / grid.BaseTick);
         return grid.Count + (int)Math.Clamp(added, 0, Math.Max(grid.Count, MaxDetailedTicks) + LongTicks);

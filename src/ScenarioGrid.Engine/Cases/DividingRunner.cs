@@ -1,4 +1,5 @@
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -16,6 +17,9 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
 
     /// <inheritdoc/>
     public abstract int Workers { get; }
+
+    /// <inheritdoc/>
+    public double SecondsPerPathTick => Rate.SecondsPerPathTick;
 
     /// <summary>The campaign.</summary>
     protected Campaign Campaign => campaign;
@@ -43,6 +47,11 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
 
     /// <inheritdoc/>
     public virtual void BeginStep(string name)
+    {
+    }
+
+    /// <inheritdoc/>
+    public virtual void Follow(Func<Outlook?> getOutlook)
     {
     }
 

@@ -1,3 +1,4 @@
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Engine.Cases;
@@ -8,6 +9,9 @@ public interface ICaseRunner
     /// <summary>The number of tasks that can run at the same time. No result may depend on it.</summary>
     int Workers => 1;
 
+    /// <summary>The measured speed of its tasks, or 0 if it is unknown. No result may depend on it.</summary>
+    double SecondsPerPathTick => 0;
+
     /// <summary>Simulates the cases, possibly in parallel, and returns their results in the same order.</summary>
     /// <returns>The results as <see cref="CaseSimulator.Run"/> computes them.</returns>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
@@ -16,6 +20,11 @@ public interface ICaseRunner
 
     /// <summary>Receives the name of the step to which the following batches belong, such as "time step".</summary>
     void BeginStep(string name)
+    {
+    }
+
+    /// <summary>Receives the function that returns what remains of a decision. Any thread may call that.</summary>
+    void Follow(Func<Outlook?> getOutlook)
     {
     }
 }

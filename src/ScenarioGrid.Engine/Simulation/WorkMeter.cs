@@ -25,9 +25,16 @@ public sealed class WorkMeter
     private readonly OrderedDictionary<string, PhaseWork> _phases = [];
     private string? _current;
     private TimeSpan _countedCpuTime;
+    private long _advancedAt;
 
     /// <summary>Occurs when another phase begins, with its name.</summary>
     public event Action<string>? PhaseBegan;
+
+    /// <summary>Occurs on any thread when path-ticks are counted, at most once a second.</summary>
+    public event Action? Advanced;
+
+    /// <summary>The function that returns what remains of the checks, or null outside them.</summary>
+    public Func<Outlook?> GetOutlook { get; set; } = () => null;
 
     /// <summary>Attributes the further CPU time of this process to a phase. A phase may begin several times.</summary>
     public void Begin(string phase)
@@ -45,6 +52,8 @@ public sealed class WorkMeter
         {
             Add([new PhaseWork(phase, pathTicks, CpuSeconds: 0)]);
         }
+
+        ReportAdvance();
     }
 
     /// <summary>Adds work that was counted elsewhere.</summary>
@@ -78,6 +87,16 @@ public sealed class WorkMeter
         {
             SwitchTo(null);
             return [.. _phases.Values.Select(phase => phase with { CpuSeconds = Math.Round(phase.CpuSeconds, 2) })];
+        }
+    }
+
+    /// <summary>Raises <see cref="Advanced"/>, for work that is counted elsewhere.</summary>
+    public void ReportAdvance()
+    {
+        var second = Environment.TickCount64 / TimeSpan.MillisecondsPerSecond;
+        if (Interlocked.Exchange(ref _advancedAt, second) != second)
+        {
+            Advanced?.Invoke();
         }
     }
 

@@ -41,6 +41,7 @@ public sealed class EmbeddedCellSource(RunFolder folder, int workers, IPathSink?
             {
                 latest = status;
                 progress(status.ToProgress());
+                folder.Work.ReportAdvance();
                 return Task.CompletedTask;
             }, stop);
         }

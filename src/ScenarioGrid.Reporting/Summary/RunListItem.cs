@@ -1,5 +1,6 @@
 using System.Globalization;
 using ScenarioGrid.Analysis.Selection;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Runs;
@@ -34,6 +35,9 @@ public sealed record RunListItem(
 
     /// <summary>The estimated remaining time of a run in progress, at its average rate so far.</summary>
     public double? SecondsLeft { get; init; }
+
+    /// <summary>The work that remains of the checks of a run in progress, or null.</summary>
+    public Outlook? Outlook { get; init; }
 
     /// <summary>The phase of a run in progress, with its tasks on a cluster, or an empty string.</summary>
     public string Tasks { get; init; } = "";

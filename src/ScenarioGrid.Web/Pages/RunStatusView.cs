@@ -31,18 +31,29 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     /// <summary>The number of cells, or null if the run cannot be read.</summary>
     public long? Total => run.Cells;
 
-    public string Progress => FormattableString.Invariant($"{run.Done:N0} of {run.Cells:N0}");
+    public string Progress =>
+        IsSearch ? "a search" : FormattableString.Invariant($"{run.Done:N0} of {run.Cells:N0}");
+
+    /// <summary>The words that follow <see cref="Progress"/> in a sentence.</summary>
+    public string ProgressUnit => IsSearch ? "" : "configurations, ";
 
     /// <summary>True if the sweep is complete, and the checks of its best configurations are running.</summary>
-    public bool IsChecking => IsRunning && run.Done >= run.Cells;
+    public bool IsChecking => IsRunning && !IsSearch && run.Done >= run.Cells;
 
     public string Tasks => run.Tasks;
 
-    public string TimeRemaining => run.SecondsLeft switch
+    public string TimeRemaining => run switch
     {
-        { } seconds => $"{FormatDuration(seconds)} of the sweep",
+        { SecondsLeft: { } seconds } => $"{FormatDuration(seconds)} of the sweep",
+        { Outlook.SecondsLeft: { } seconds } => $"about {FormatDuration(seconds)} of the checks",
         _ => IsChecking ? "the checks" : "",
     };
+
+    /// <summary>The steps that follow the current one, or an empty string.</summary>
+    public string LaterSteps => run.Outlook?.DescribeLaterSteps() ?? "";
+
+    /// <summary>The estimated time of the current step and of those, or null.</summary>
+    public string? CheckTime => run.Outlook?.SecondsLeft is { } seconds ? FormatDuration(seconds) : null;
 
     /// <summary>The time since the start, such as "5 minutes ago", or null if it is unknown.</summary>
     public string? Started =>
@@ -61,6 +72,7 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
         { State: "broken" } => run.Verdict,
         { DisputedCells: > 0 } => $"Do not act on this run: {VerdictText.DescribeDispute(run.DisputedCells)}. "
             + $"Start a third silo, then run: scenariogrid retry {run.Id}",
+        _ when IsSearch => IsCompleted ? $"Print this search with: scenariogrid show {run.Id}" : "",
         { Done: 0, Owner: "" } when !IsRunning && !IsCompleted => $"There are no results yet. {Resumption}",
         { Done: 0 } => "There are no results yet.",
         { OtherVersion: { } version } => $"This run was {VerdictText.DescribeVersion(version)}.",
@@ -81,6 +93,9 @@ public sealed class RunStatusView(RunListItem run, DateTime nowUtc)
     public string? RemedyUrl => IsCompleted && run.Status is RunStatus.Open or RunStatus.Fail
         ? PageUrls.ForWhatIf(WhatIfChoice.RunPrefix + run.Id)
         : null;
+
+    /// <summary>True for a search on a cluster, which has no configurations of its own.</summary>
+    private bool IsSearch => run.Cells == 0;
 
     private string Resumption => $"Continue with: scenariogrid resume {run.Id}";
 

@@ -16,10 +16,14 @@ public class ProgressTests(SmallRun run)
 
         var lines = Parse(ended.Expect(ExitCode.Ok));
         var last = lines.Last(line => (string?)line["phase"] == "simulate").AsObject();
-        Assert.Equal(["type", "seconds", "phase", "done", "total", "fraction", "text"], last.Select(pair => pair.Key));
+        Assert.Equal(
+            ["type", "seconds", "phase", "done", "total", "fraction", "stepsLeft", "secondsLeft", "text"],
+            last.Select(pair => pair.Key));
         Assert.Equal(4, (int?)last["done"]);
         Assert.Equal(1, (double?)last["fraction"]);
-        Assert.Contains(lines, line => (string?)line["phase"] == "decide");
+        Assert.Null(last["stepsLeft"]);
+        var check = lines.First(line => (string?)line["phase"] == "decide");
+        Assert.Equal("report", (string?)check["stepsLeft"]!.AsArray()[^1]);
         Assert.Equal(ExitCode.Ok, (int?)lines[^1]["exitCode"]);
     }
 

@@ -28,9 +28,9 @@ internal static class PlanCommand
         var noColor = CommonOptions.NoColor();
         var command = new Command("plan",
             "Estimate the size, memory and duration of a campaign.\n\n"
-            + "Times up to 24 configurations on 64 paths, and assumes idle cores. The time of the checks is a rough "
-            + "guess, and the output lists the work that it leaves out. --workers predicts a cluster of that size, "
-            + "without the time of its messages.\n\n"
+            + "Times up to 24 configurations on 64 paths and a few cases of the checks, and assumes idle cores. The "
+            + "work of the checks depends on what they find, so the time has a range. --workers predicts a cluster "
+            + "of that size, including the rounds that wait for each other.\n\n"
             + "Example: scenariogrid plan campaign.yaml");
         input.AddTo(command);
         CommonOptions.AddTo(command, workers, output, noColor);
@@ -90,8 +90,9 @@ internal static class PlanCommand
             "memory     ", $"{FormatBytes(WorkerMemory.Estimate(plan))} per worker, besides the program");
         terminal.WriteItem("CPU time   ", DescribeCpuTime(cost));
         terminal.WriteItem("time       ", $"about {Terminal.FormatDuration(cost.GetSeconds(workers))} on {cores}");
+        terminal.WriteItem("range      ", DescribeRange(campaign, cost, workers));
         terminal.WriteItem("workers    ", DescribeUsefulWorkers(cost));
-        terminal.WriteItem("left out   ", DescribeOmissions(campaign, cost));
+        terminal.WriteItem("left out   ", string.Join("; ", cost.Omissions));
         if (RobustSearch.SavesTime(campaign))
         {
             terminal.WriteItem("faster     ", RunHints.SearchAdvice);
@@ -104,11 +105,17 @@ internal static class PlanCommand
     {
         var useful = cost.CountUsefulWorkers();
         return Text($"up to {useful:N0} are useful, for about {Terminal.FormatDuration(cost.GetSeconds(useful))}; ")
-            + Text($"more would save at most {RunForecast.MinSaving:P0}");
+            + Text($"more would save at most {RunForecast.MinSaving:P0}, because rounds wait for each other");
     }
 
-    private static string DescribeOmissions(Campaign campaign, RunForecast cost) => string.Join("; ", cost.Omissions)
-        + (campaign.Limits.Count > 0 ? ". These can make the checks take many times as long." : "");
+    private static string DescribeRange(Campaign campaign, RunForecast cost, int workers)
+    {
+        var least = Terminal.FormatDuration(cost.GetLeastSeconds(workers));
+        var most = Terminal.FormatDuration(cost.GetMostSeconds(workers));
+        return campaign.Limits.Count > 0
+            ? $"from {least} if no configuration meets the limits, to {most} if the checks reject several"
+            : $"from {least} to {most}";
+    }
 
     private static string DescribeCpuTime(RunForecast cost) =>
         $"{Terminal.FormatDuration(cost.SweepSeconds)} for the sweep "
@@ -128,6 +135,8 @@ internal static class PlanCommand
         MemoryBytesPerWorker = WorkerMemory.Estimate(plan),
         Workers = workers,
         SecondsEstimated = cost.GetSeconds(workers),
+        SecondsLeast = cost.GetLeastSeconds(workers),
+        SecondsMost = cost.GetMostSeconds(workers),
         UsefulWorkers = cost.CountUsefulWorkers(),
         CpuSecondsEstimated = cost.CpuSeconds,
         LeftOut = cost.Omissions,

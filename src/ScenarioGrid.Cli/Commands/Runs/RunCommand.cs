@@ -62,6 +62,7 @@ internal static class RunCommand
         var initialCells = folder.Count;
         var progress = new LocalProgress(terminal, folder);
         folder.Work.PhaseBegan += progress.ShowPhase;
+        folder.Work.Advanced += progress.Refresh;
         var sweep = new LocalSweep(folder, workers, progress.Show, earlier);
         var resumeNote = DescribeEarlierWork(initialCells, sweep);
         terminal.WriteMessage(FormattableString.Invariant(

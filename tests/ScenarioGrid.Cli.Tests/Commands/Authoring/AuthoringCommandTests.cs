@@ -31,7 +31,9 @@ public class AuthoringCommandTests(SmallRun run)
         Assert.Equal(4096, json.RootElement.GetProperty("workers").GetInt32());
         Assert.InRange(json.RootElement.GetProperty("usefulWorkers").GetInt32(), 1, 64);
         Assert.Equal(12L * 64 * 240, json.RootElement.GetProperty("pathTicks").GetInt64());
-        Assert.True(json.RootElement.GetProperty("secondsEstimated").GetDouble() > 0);
+        double GetSeconds(string name) => json.RootElement.GetProperty($"seconds{name}").GetDouble();
+        Assert.True(GetSeconds("Least") > 0);
+        Assert.InRange(GetSeconds("Estimated"), GetSeconds("Least"), GetSeconds("Most"));
         Assert.InRange(json.RootElement.GetProperty("memoryBytesPerWorker").GetInt64(), 10_000, 10_000_000);
     }
 

@@ -48,6 +48,37 @@ public class RemoteCommandTests(SmallRun run)
         Assert.Single(ended.OutLines);
     }
 
+    [Theory]
+    [InlineData("plain", "checking: tactics  about 3 min left  then: 2 x assumptions, report  1 tasks running")]
+    [InlineData("json", """stepsLeft":["tactics","assumptions","assumptions","report"],"secondsLeft":180,""")]
+    public async Task Watch_shows_the_checks_that_remain_and_their_time(string mode, string expected)
+    {
+        var small = await SmallCampaign.ReadAsync(run);
+        await using var cluster = await FakeCluster.StartAsync();
+        var campaign = FakeCampaign.Running(small.Submission);
+        campaign.AddResults(small.Results);
+        var tasks = new TaskProgress(Ready: 5, Running: 1, "tactics", "s1")
+        {
+            StepsLeft = ["tactics", "assumptions", "assumptions", "report"], SecondsLeft = 180,
+        };
+        campaign.Status = campaign.Status with { State = CampaignState.Auditing, Tasks = tasks };
+        cluster.Service.Campaigns["small-01"] = campaign;
+        var polls = 0;
+        cluster.Service.BeforeCall = call =>
+        {
+            if (call == nameof(ICampaignService.GetStatusAsync) && ++polls == 3)
+            {
+                campaign.Complete(small.Results);
+            }
+
+            return Task.CompletedTask;
+        };
+
+        var ended = (await RunOnAsync(cluster, "watch", "small-01", "--progress", mode)).Expect(ExitCode.Ok);
+
+        Assert.Contains(expected, ended.ErrorLines[0], StringComparison.Ordinal);
+    }
+
     [SkippableFact]
     public async Task Ctrl_C_stops_watch_and_prints_how_to_continue()
     {
