@@ -74,10 +74,12 @@ async function runClient(program, folder, args, variables) {
   const reports = globSync(join(runs, '*/report.json'));
   if (reports.length !== 1) throw new Error(`${args[0]} has stored ${reports.length} reports:\n${errors.join('')}`);
   const { provenance, ...report } = JSON.parse(readFileSync(reports[0], 'utf8'));
+  const map = join(reports[0], '../map.bin');
   const hashes = {
     results: provenance.resultHash.slice(0, 16),
     evidence: hash(readFileSync(join(reports[0], '../decision.bin'))),
     report: hash(JSON.stringify(report)),
+    ...existsSync(map) && { map: hash(readFileSync(map)) },
   };
   return { hashes, phases: JSON.parse(readFileSync(join(reports[0], '../manifest.json'), 'utf8')).phases ?? [] };
 }

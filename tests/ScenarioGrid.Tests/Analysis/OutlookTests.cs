@@ -7,6 +7,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Analysis.Refinement;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Analysis;
 
@@ -16,7 +17,7 @@ public sealed class OutlookTests
     [Trait("Length", "Long")]
     public void A_decision_names_its_checks_in_advance_and_estimates_their_work()
     {
-        var campaign = CampaignLoader.Load(Repository.Path("docs/bridge.yaml"), BuiltInComponents.Catalog);
+        var campaign = CampaignLoader.Load(Path.Combine(Corpus.Root, "docs/bridge.yaml"), BuiltInComponents.Catalog);
         var host = new Host(campaign) { SecondsPerPathTick = 1 };
         var decision = SweepDecision.Create(campaign, CellRunner.Run(new ScenarioPlan(campaign)));
 

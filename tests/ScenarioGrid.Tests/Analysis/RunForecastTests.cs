@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Models;
 using ScenarioGrid.Tests.Analysis.Refinement;
+using ScenarioGrid.Tests.Engine.Loading;
 
 namespace ScenarioGrid.Tests.Analysis;
 
@@ -90,11 +91,12 @@ public sealed class RunForecastTests
 
     [Theory]
     [Trait("Length", "Long")]
-    [InlineData("docs/bridge.yaml")]
-    [InlineData("examples/templates/options.yaml")]
-    public void The_range_contains_the_work_of_a_run_with_all_its_checks(string file)
+    [Trait("Run", "Nightly")]
+    [InlineData("docs/bridge.yaml", false)]
+    [InlineData("examples/templates/options.yaml", true)]
+    public void The_range_contains_the_work_of_a_run_with_all_its_checks(string file, bool isConditional)
     {
-        var campaign = CampaignLoader.Load(Repository.Path(file), BuiltInComponents.Catalog);
+        var campaign = CampaignLoader.Load(Path.Combine(Corpus.Root, file), BuiltInComponents.Catalog);
         var plan = new ScenarioPlan(campaign);
         var sweep = new CellRunner(plan, ScenarioFactory.CreateInstances(plan), [0, 1, 2]);
         var results = sweep.RunToEnd();
@@ -111,7 +113,9 @@ public sealed class RunForecastTests
 
         Assert.Equal(plan.Cells.Count, results.Count);
         Assert.InRange(pathTicks, forecast.GetLeastSeconds(1), forecast.GetMostSeconds(1));
-        Assert.InRange(pathTicks / forecast.GetSeconds(1), 1 / 1.5, 1.5);
+
+        // Only the range allows for the search for the conditions of a conditional result.
+        Assert.True(isConditional || pathTicks / forecast.GetSeconds(1) is > 1 / 1.5 and < 1.5, $"{pathTicks}");
     }
 
     /// <summary>Returns the costs with which a forecast counts path-ticks instead of seconds.</summary>
