@@ -1,6 +1,7 @@
 using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Attribution;
 using ScenarioGrid.Analysis.Evidence;
+using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Analysis.Sensitivity;
@@ -147,17 +148,18 @@ public sealed class SweepDecision
             return SearchWork(Results, runner, stop);
         }
 
+        using var followed = new OutlookRunner(_campaign, runner, forReport, TimeProvider.System);
         using var lookahead = new Lookahead(runner) { ExpectsReport = forReport, ExpectsMap = ExpectsMap };
         var omitted = KeepsAllCells ? null : readSwept;
-        var evidence = DecisionProcess.Run(_campaign, Results, omitted, runner, lookahead, stop);
+        var evidence = DecisionProcess.Run(_campaign, Results, omitted, followed, lookahead, stop);
         if (!forReport)
         {
             return evidence;
         }
 
         var state = GetState(evidence);
-        var reruns = DiagnosticReruns.Run(state.Campaign, state.Frontier, runner);
-        return evidence with { Reruns = reruns with { Remedies = RemedySearch.Run(state, runner) } };
+        var reruns = DiagnosticReruns.Run(state.Campaign, state.Frontier, followed);
+        return evidence with { Reruns = reruns with { Remedies = RemedySearch.Run(state, followed) } };
     }
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>
