@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Tests the NuGet packages as a user receives them. Packs the existing Release build, installs the tool, builds both
 # samples against the packages, and runs the sample component in one process, in the web pages and on a cluster.
-# It also follows the tutorial, the method pages, some short how-to pages, and any pages given as arguments
-# (paths from the root).
+# It also follows every page of the manual that has commands, except those in tests/docs/unfollowed.txt.
 # Requires "dotnet build -c Release", curl, jq, Node.js and redis-server.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -75,11 +74,7 @@ expect_output '"cell":3,'
 
 step "the commands of the documentation work in an empty folder"
 (cd "$root" && PATH=$work/tool:$PATH RestoreAdditionalProjectSources=$feed NuGetAudit=false \
-  node tests/docs/run-page.mjs --replace "\"${release%.*}.*\"=\"$version\"" \
-  docs/method/{gate,decision-rule,changes,assumptions,attack-routes,attackers,statistics,time-step,racing}.md \
-  docs/tutorial.md docs/how-to/{gate-a-pull-request,write-a-plug-in,write-a-rule}.md \
-  docs/how-to/{change-a-margin-or-a-cap,change-a-portfolio-margin}.md \
-  docs/how-to/{stress-an-options-portfolio,rebalance-a-portfolio,stress-an-ecosystem}.md "$@")
+  node tests/docs/run-page.mjs --replace "\"${release%.*}.*\"=\"$version\"" --all)
 
 step "the sample component works in explain and run"
 plugin=(--plugin "$work/build/bin/Cppi/release/Cppi.dll")

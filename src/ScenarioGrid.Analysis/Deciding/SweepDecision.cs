@@ -79,13 +79,6 @@ public sealed class SweepDecision
     public IReadOnlyList<CellResult> Results =>
         [.. _kept.Concat(_promising?.Results ?? []).DistinctBy(result => result.Cell).OrderBy(result => result.Cell)];
 
-    /// <summary>The work of a search that replaces the decision, or null. Only the search uses its evidence.</summary>
-    internal Func<IReadOnlyList<CellResult>, ICaseRunner, CancellationToken, DecisionEvidence>? SearchWork
-    {
-        get;
-        init;
-    }
-
     /// <summary>Returns the number of places on the shortlist of a campaign, apart from those of named cells.</summary>
     public static int GetCapacity(Campaign campaign) => CountPlaces(GetCellBytes(campaign));
 
@@ -143,11 +136,6 @@ public sealed class SweepDecision
     public DecisionEvidence GatherEvidence(
         ICaseRunner runner, Func<long, CellResult> readSwept, bool forReport, CancellationToken stop)
     {
-        if (SearchWork is not null)
-        {
-            return SearchWork(Results, runner, stop);
-        }
-
         using var followed = new OutlookRunner(_campaign, runner, forReport, TimeProvider.System);
         using var lookahead = new Lookahead(runner) { ExpectsReport = forReport, ExpectsMap = ExpectsMap };
         var omitted = KeepsAllCells ? null : readSwept;
@@ -163,8 +151,7 @@ public sealed class SweepDecision
     }
 
     /// <summary>Returns the shortlist combined with the evidence.</summary>
-    public DecisionState GetState(DecisionEvidence evidence) =>
-        new(_campaign, Results, SearchWork is null ? evidence : DecisionEvidence.None);
+    public DecisionState GetState(DecisionEvidence evidence) => new(_campaign, Results, evidence);
 
     /// <summary>Returns the verdict of the run and its findings. Every host obtains them here.</summary>
     /// <param name="evidence">The evidence for these results. While it is pending, the run is incomplete.</param>

@@ -22,6 +22,9 @@ public sealed class HeapShare
     /// <summary>The results that the decisions after a sweep keep.</summary>
     public static HeapShare Decisions { get; } = new(1.0 / 16);
 
+    /// <summary>The results that are evaluated while their sweeps still run.</summary>
+    public static HeapShare EarlyAudits { get; } = new(1.0 / 32);
+
     /// <summary>The simulated values that later simulations can reuse.</summary>
     public static HeapShare Values { get; } = new(1.0 / 16);
 

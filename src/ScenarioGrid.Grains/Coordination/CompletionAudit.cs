@@ -5,6 +5,7 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Diagnostics;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
@@ -33,9 +34,8 @@ internal sealed class CompletionAudit(
     private const string WaitingStep = "waiting for memory";
     private const int SampleCells = 8;
 
-    /// <summary>The audits of running sweeps, which may keep a 32nd of the process's memory.</summary>
     private readonly EarlyAudits _early = new(
-        campaign => BeginAsync(store, plans, decisions, campaign), GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 32);
+        campaign => BeginAsync(store, plans, decisions, campaign), HeapShare.EarlyAudits.Bytes);
 
     private bool _hasWarmedUp;
 

@@ -33,7 +33,7 @@ internal sealed class DecisionService(
         var runner = new QueueRunner(plan.Campaign, cases, stop)
         {
             Policy = division,
-            Share = DividedCells.GetShare(campaign.Cells),
+            Share = DividedCells.GetShare(DividedCells.CountJoins(campaign)),
         };
         TaskOutcome Join()
         {

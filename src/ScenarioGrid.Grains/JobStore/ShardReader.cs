@@ -7,8 +7,6 @@ namespace ScenarioGrid.Grains.JobStore;
 /// <summary>The reader of a campaign's stored shards and results. Only the coordinator writes them.</summary>
 internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
 {
-    private const int PageSize = 64;
-
     /// <summary>Reads the records of shards. A shard without any result gets a new record.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
     public async Task<ShardRecord[]> ReadRecordsAsync(params long[] shards)
@@ -21,27 +19,8 @@ internal sealed class ShardReader(IJobStore store, CampaignRecord campaign)
 
     /// <summary>Reads the latest result of each task of a shard. Missing and damaged results are null.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
-    public async Task<CellResult?[]> ReadResultsAsync(long shard)
-    {
-        var results = new CellResult?[CountTasks(shard)];
-        var firstCell = Math.Max(0, shard) * Shard.Capacity;
-        var entries = new StoreEntries([], Next: 0);
-        do
-        {
-            entries = await store.GetEntriesAsync(StoreKeys.Results(campaign.Id, shard), entries.Next, PageSize);
-            foreach (var result in entries.Values.SelectMany(PackedResults.ReadOrEmpty))
-            {
-                var index = result.Cell - firstCell;
-                if (index >= 0 && index < results.Length)
-                {
-                    results[index] = result;
-                }
-            }
-        }
-        while (entries.Values.Length == PageSize);
-
-        return results;
-    }
+    public async Task<CellResult?[]> ReadResultsAsync(long shard) =>
+        (await StoredShard.ReadAsync(store, campaign.Id, shard)).Unpack(CountTasks(shard));
 
     /// <summary>Returns the keys of the campaign's stored cases.</summary>
     /// <exception cref="StoreException">The store is unavailable.</exception>
