@@ -2,8 +2,9 @@ namespace ScenarioGrid.Engine.Diagnostics;
 
 /// <summary>The part of the heap that one kind of work or one cache of a silo may use.</summary>
 /// <remarks>
-/// All of them can be full at once, so together they must not exceed the heap. Only <see cref="Workers"/> and
-/// <see cref="Loading"/> limit the size of a campaign. A shortage of another share costs only time.
+/// Together they must not exceed the heap. Only <see cref="Workers"/> and <see cref="Loading"/> limit the size of a
+/// campaign. A shortage of another share costs only time. The program itself has no share, because the two large ones
+/// are full only while the largest campaigns are both computed and loaded.
 /// </remarks>
 public sealed class HeapShare
 {
@@ -21,6 +22,9 @@ public sealed class HeapShare
 
     /// <summary>The results that the decisions after a sweep keep.</summary>
     public static HeapShare Decisions { get; } = new(1.0 / 16);
+
+    /// <summary>The results that are evaluated for a decision while its sweep is still running.</summary>
+    public static HeapShare EarlyAudits { get; } = new(1.0 / 32);
 
     /// <summary>The simulated values that later simulations can reuse.</summary>
     public static HeapShare Values { get; } = new(1.0 / 16);

@@ -17,13 +17,9 @@ public sealed class StateMemory(long maxBytes)
 
     private readonly object _gate = new();
     private long _reservedBytes;
-    private int _waitingThreads;
 
     /// <summary>The size of the memory in bytes.</summary>
     public long MaxBytes => maxBytes;
-
-    /// <summary>The number of threads that wait for memory.</summary>
-    internal int WaitingThreads => Volatile.Read(ref _waitingThreads);
 
     /// <summary>Runs work on this thread. The largest state that it allocates is reserved until it ends.</summary>
     public T Run<T>(Func<T> work)
@@ -61,9 +57,7 @@ public sealed class StateMemory(long maxBytes)
             while (_reservedBytes > 0 && _reservedBytes + bytes > maxBytes)
             {
                 WorkBudget.Check();
-                _waitingThreads++;
                 Monitor.Wait(_gate, CheckInterval);
-                _waitingThreads--;
             }
 
             own.Bytes = bytes;

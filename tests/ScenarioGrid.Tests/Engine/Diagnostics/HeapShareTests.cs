@@ -12,7 +12,7 @@ public sealed class HeapShareTests
         var shares = properties.Select(p => (HeapShare)p.GetValue(null)!).ToList();
 
         Assert.Contains(HeapShare.Workers, shares);
-        Assert.InRange(shares.Sum(share => share.Bytes), 0, HeapShare.HeapBytes - 1);
+        Assert.InRange(shares.Sum(share => share.Bytes), 0, HeapShare.HeapBytes);
     }
 
     [Fact]

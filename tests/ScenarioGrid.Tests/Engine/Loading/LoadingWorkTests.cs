@@ -126,47 +126,38 @@ public sealed class LoadingWorkTests
     }
 
     [Theory]
-    [InlineData(10, false)]
-    [InlineData(6, true)]
-    [InlineData(3, true)]
-    public void A_campaign_waits_only_while_its_state_does_not_fit_beside_another(int mebibytes, bool waits)
+    [InlineData(5, true)]
+    [InlineData(6, false)]
+    [InlineData(20, false)]
+    public void A_state_waits_only_while_it_does_not_fit_beside_a_campaign_that_is_loading(int mebibytes, bool fits)
     {
-        var text = Header + Repeat(Oracle, 10);
-        var memory = new StateMemory(mebibytes * Mebibyte);
-        var loaded = 0;
-        var second = new Thread(() => memory.Run(() =>
-        {
-            TestCampaigns.Parse(text);
-            return Interlocked.Increment(ref loaded);
-        })) { IsBackground = true };
+        var memory = new StateMemory(10 * Mebibyte);
 
-        var loadedBeside = memory.Run(() =>
+        // This budget ends any wait at once.
+        var ended = new WorkBudget(long.MaxValue, new CancellationToken(canceled: true));
+        Exception? Reserve() => Record.Exception(() => StateMemory.Reserve(mebibytes * Mebibyte));
+        bool Fits() => memory.Run(() => ended.Run(Reserve)) is not WorkCancelledException;
+
+        var fitsBeside = memory.Run(() =>
         {
-            TestCampaigns.Parse(text);
-            second.Start();
-            SpinWait.SpinUntil(() => memory.WaitingThreads > 0 || !second.IsAlive);
-            return Volatile.Read(ref loaded);
+            TestCampaigns.Parse(Header + Repeat(Oracle, 10));
+            return Fits();
         });
-        second.Join();
 
-        Assert.Equal((waits ? 0 : 1, 1), (loadedBeside, loaded));
+        Assert.Equal(fits, fitsBeside);
+        Assert.True(Fits());
     }
 
     [Fact]
-    public void The_wait_for_memory_ends_with_the_budget()
+    public async Task Campaigns_that_do_not_fit_together_are_all_loaded()
     {
         var memory = new StateMemory(Mebibyte);
-        var ended = new WorkBudget(long.MaxValue, new CancellationToken(canceled: true));
-        static bool ReserveAll()
-        {
-            StateMemory.Reserve(Mebibyte);
-            return true;
-        }
+        var text = Header + Repeat(Oracle, 10);
 
-        Assert.Throws<WorkCancelledException>(
-            () => memory.Run(() => ReserveAll() && memory.Run(() => ended.Run(ReserveAll))));
+        var campaigns = await Task.WhenAll(
+            Enumerable.Range(0, 4).Select(_ => Task.Run(() => memory.Run(() => TestCampaigns.Parse(text)))));
 
-        Assert.True(memory.Run(() => ended.Run(ReserveAll)));
+        Assert.All(campaigns, campaign => Assert.Equal(13, campaign.Instances.Count));
     }
 
     [Fact]
