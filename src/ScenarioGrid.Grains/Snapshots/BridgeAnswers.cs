@@ -66,22 +66,23 @@ internal static class BridgeAnswers
         return routes.All(route => route.Takes < double.PositiveInfinity) ? routes.Max(route => route.Takes) : null;
     }
 
-    /// <summary>Returns the quantities that have only their default, and whose doubling enlarges a theft.</summary>
+    /// <summary>Returns the quantities that have only their default, and whose doubling or halving enlarges a theft.
+    /// </summary>
     private static string[] ListUnstatedBounds(InstanceSpec instance)
     {
         var kind = instance.Kind;
         var largest = FindLargestTheft(instance);
-        bool BoundsTheft(ParameterInfo parameter, int index)
+        bool EnlargesTheft(int index, double factor)
         {
-            if (parameter.Unit is null || instance.WrittenParameters.Contains(parameter.Name))
-            {
-                return false;
-            }
-
+            var parameter = kind.Parameters[index];
             double[] values = [.. instance.Values];
-            values[index] = Math.Clamp(2 * values[index], parameter.Low, parameter.High);
+            values[index] = Math.Clamp(factor * values[index], parameter.Low, parameter.High);
             return !kind.Check(values).Any() && FindLargestTheft(instance with { Values = values }) > largest;
         }
+
+        bool BoundsTheft(ParameterInfo parameter, int index) =>
+            parameter.Unit is not null && !instance.WrittenParameters.Contains(parameter.Name)
+            && (EnlargesTheft(index, 2) || EnlargesTheft(index, 0.5));
 
         return [.. kind.Parameters.Where(BoundsTheft).Select(parameter => parameter.Name)];
     }

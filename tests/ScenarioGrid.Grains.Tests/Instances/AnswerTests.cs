@@ -153,6 +153,21 @@ public sealed class AnswerTests(RegistryFixture fixture)
     }
 
     [Fact]
+    public async Task A_quota_bounds_a_theft_only_with_its_period()
+    {
+        const string Quota = "kind: multisig-bridge, tvl: 30M USD, immutable: true, detectionTime: 5h, "
+            + "responseTime: 1h, limit: quota, quota: 1M USD, nettedShare: 0 %";
+        SnapshotContent Describe(string text) => Create($"{{{text}}}") with { Asset = "WETH" };
+
+        var error = await Assert.ThrowsAsync<GridException>(() => PushAsync(Describe(Quota).WithoutTables()));
+        var answers = await PushAsync(Describe($"{Quota}, quotaPeriod: 1h").WithoutTables());
+
+        // The thief takes the quota that is about to end, the one that then begins, and six more in six hours.
+        Assert.Contains("must set quotaPeriod,", error.Message, StringComparison.Ordinal);
+        Assert.Equal(8e6, answers.Security!.ValueAtRisk!.Value, 1.0);
+    }
+
+    [Fact]
     public async Task Every_protocol_and_bridge_can_be_registered_with_its_defaults()
     {
         Family[] families = [Family.Bridges, Family.Governance, Family.Lending, Family.Margin, Family.Routes];
