@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Exposure;
 using ScenarioGrid.Engine.Diagnostics;
+using ScenarioGrid.Engine.Inputs.Positions;
 using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Positions;
 
@@ -78,7 +79,7 @@ internal sealed record Omission(SystemMember Member, string Reason, string Remed
         var place = member.Chain is null ? "" : $" on {member.Chain}";
         return isUsed ? null : new(
             member, $"matches no protocol with its {member.Asset}{place}",
-            $"Correct its asset or chain.{DescribeNearest(member, system)}");
+            $"Correct its asset{Suggest(member.Asset!, system)} or chain.{DescribeNearest(member, system)}");
     }
 
     private static Omission? CheckQuote(SystemMember venue, CoupledSystem system)
@@ -92,7 +93,18 @@ internal sealed record Omission(SystemMember Member, string Reason, string Remed
 
         return market == BookAsset.DollarFactor || system.Markets.Contains(market) || FactorNames.IsDollar(market)
             ? null
-            : new(venue, $"pays in {venue.QuoteAsset}, which no protocol holds", "Correct its quote.");
+            : new(venue, $"pays in {venue.QuoteAsset}, which no protocol holds",
+                $"Correct its quote{Suggest(venue.QuoteAsset!, system)}.");
+    }
+
+    /// <summary>Returns the suggestion for a symbol that no protocol has, or an empty string.</summary>
+    private static string Suggest(string symbol, CoupledSystem system)
+    {
+        var listed = system.Books.SelectMany(book => book.Assets, (_, asset) => asset.Name);
+        var traded = system.Exchanges.SelectMany(exchange => SystemExchange.ListSymbols(exchange.Member));
+        string[] known = [.. listed, .. traded];
+        var isKnown = known.Select(AssetSymbols.Normalise).Contains(AssetSymbols.Normalise(symbol));
+        return isKnown ? "" : Suggestion.Text(symbol, known);
     }
 
     private static string DescribeNearest(SystemMember member, CoupledSystem system)

@@ -356,7 +356,9 @@ public sealed class SystemTests(SystemTests.Silos silos) : IClassFixture<SystemT
     [InlineData("same token", "kelp", true)]
     [InlineData("second token", "kelp", true)]
     [InlineData("symbol", "aave", false)]
+    [InlineData("symbol", "asset (did you mean 'rsETH'?) or chain", false)]
     [InlineData("venue's chain", "aave", false)]
+    [InlineData("venue's chain", "asset or chain", false)]
     [InlineData("no asset", "--asset", false)]
     public async Task A_contradiction_is_an_error_and_an_unmatched_asset_is_missing(
         string fault, string other, bool isError)
