@@ -38,6 +38,7 @@ public sealed class FixtureTests : IDisposable
     [InlineData("0.1.0")]
     [InlineData("manifest-3")]
     [InlineData("78bc46076")]
+    [InlineData("replacements")]
     public async Task Every_verdict_and_figure_of_a_run_folder_comes_back(string release)
     {
         var expected = Unpack($"{release}/runs");
