@@ -15,7 +15,7 @@ namespace ScenarioGrid.Tests.Analysis.Tactics;
 /// <summary>Tests of the scenarios that a decision starts itself. On a cluster, only its coordinator does so.</summary>
 public sealed class ScenarioStartTests
 {
-    /// <summary>The two markets need a second pass of the start, in which the echo answers the attack.</summary>
+    /// <summary>The oracle needs a second pass of the start, in which the echo answers the attack.</summary>
     private const string Echoes = """
         version: 1
         campaign: echoes
@@ -25,7 +25,8 @@ public sealed class ScenarioStartTests
           tick: 1h
           instances:
             eth: {kind: gbm-market}
-            token: {kind: peg-market, underlying: eth}
+            pool: {kind: constant-product-venue, market: eth}
+            twap: {kind: twap-oracle, venue: pool}
             echo: {kind: start-echo}
             bystander: {kind: start-bystander}
           stress:
