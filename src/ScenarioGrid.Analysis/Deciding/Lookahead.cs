@@ -107,7 +107,7 @@ internal sealed class Lookahead(ICaseRunner runner) : IDisposable
     private static ExcludingRunner Exclude(DecisionState state, ICaseRunner runner) =>
         new(state.Campaign, state.Evidence.ExcludedAttacks, runner);
 
-    private IEnumerable<Work> ListChecks(DecisionState state)
+    private List<Work> ListChecks(DecisionState state)
     {
         var deciding = ListDeciding(state);
         var premise = string.Join(' ', deciding.Select(cell => Describe(state, cell)));
