@@ -143,7 +143,7 @@ internal sealed class OutlookRunner : ICaseRunner, IDisposable
         return _hasReport ? [.. due, WorkMeter.Report] : due;
     }
 
-    private IEnumerable<string> ListChecks(DecisionState state)
+    private List<string> ListChecks(DecisionState state)
     {
         var deciding = state.Frontier.FindDeciding(_campaign).ToList();
         IEnumerable<string> Repeat(string step, Func<EvaluatedCell, bool> isDue) =>
@@ -154,15 +154,13 @@ internal sealed class OutlookRunner : ICaseRunner, IDisposable
 
         var isCompared = state.Frontier.Recommendation is
             { IsProposal: true, Cell.Change: null or { LowersRisk: null, HasNoEffect: false } };
-        return
-        [
-            .. Enumerable.Repeat(Tactics, deciding.Sum(cell => CountMissingSearches(state, cell))),
-            .. Repeat(PassCheckStep.HiddenLosses.Name, cell => RequiredCase.LacksResult(cell, PassCheck.Horizon)),
-            .. Repeat(Assumptions, cell => cell.Assumptions is null),
-            .. Repeat(PassCheckStep.Confirmation.Name, LacksConfirmation),
-            .. isCompared ? [RiskReduction] : Array.Empty<string>(),
-            .. Repeat(Conditions, cell => cell.Assumptions is { Holds: false, Condition: null, Inputs: > 0 }),
-        ];
+        var due = Enumerable.Repeat(Tactics, deciding.Sum(cell => CountMissingSearches(state, cell))).ToList();
+        due.AddRange(Repeat(PassCheckStep.HiddenLosses.Name, c => RequiredCase.LacksResult(c, PassCheck.Horizon)));
+        due.AddRange(Repeat(Assumptions, cell => cell.Assumptions is null));
+        due.AddRange(Repeat(PassCheckStep.Confirmation.Name, LacksConfirmation));
+        due.AddRange(Enumerable.Repeat(RiskReduction, isCompared ? 1 : 0));
+        due.AddRange(Repeat(Conditions, cell => cell.Assumptions is { Holds: false, Condition: null, Inputs: > 0 }));
+        return due;
     }
 
     /// <remarks>A cell that breaches a limit gets at most one search. Checks begin only after the last one.</remarks>
@@ -180,9 +178,12 @@ internal sealed class OutlookRunner : ICaseRunner, IDisposable
         var workers = Math.Max(1, Workers);
         lock (_lock)
         {
-            return _steps.Length == 0
-                ? null
-                : new Outlook(_steps, pathSeconds > 0 ? Math.Ceiling(EstimateSeconds(pathSeconds, workers)) : null);
+            if (_steps.Length == 0)
+            {
+                return null;
+            }
+
+            return new Outlook(_steps, pathSeconds > 0 ? Math.Ceiling(EstimateSeconds(pathSeconds, workers)) : null);
         }
     }
 
