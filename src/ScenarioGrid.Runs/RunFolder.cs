@@ -37,6 +37,7 @@ public sealed class RunFolder : IDisposable
         Manifest = manifest;
         Work.Add(manifest.Phases ?? []);
         Work.PhaseBegan += RecordPhase;
+        Work.Advanced += () => RecordPhase(phase: null);
         _files = path is null ? null : new ResultStore(path, columns!, Repair);
     }
 
@@ -362,6 +363,7 @@ public sealed class RunFolder : IDisposable
             DisputedCells = disputed,
             Attempts = [.. Manifest.Attempts.SkipLast(1), last],
             Phase = null,
+            Outlook = null,
             Phases = Work.End(),
         });
         if (state == "completed")
@@ -464,13 +466,15 @@ public sealed class RunFolder : IDisposable
     }
 
     /// <summary>Publishes the phase for other processes. An abandoned decision may call this after the end.</summary>
-    private void RecordPhase(string phase)
+    /// <param name="phase">The phase that has begun, or null if only the outlook may have changed.</param>
+    private void RecordPhase(string? phase)
     {
+        var outlook = Work.GetOutlook();
         lock (_manifestLock)
         {
-            if (HasLock && Manifest.State == "running")
+            if (HasLock && Manifest.State == "running" && (phase is not null || outlook != Manifest.Outlook))
             {
-                Save(Manifest with { Phase = phase });
+                Save(Manifest with { Phase = phase ?? Manifest.Phase, Outlook = outlook });
             }
         }
     }

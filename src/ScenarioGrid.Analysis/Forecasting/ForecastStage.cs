@@ -1,3 +1,5 @@
+using ScenarioGrid.Engine.Cases;
+
 namespace ScenarioGrid.Analysis.Forecasting;
 
 /// <summary>The predicted work of a part of a run.</summary>
@@ -5,9 +7,6 @@ namespace ScenarioGrid.Analysis.Forecasting;
 /// <param name="SerialSeconds">The time of its longest chain of rounds that depend on each other.</param>
 internal readonly record struct ForecastStage(double CpuSeconds, double SerialSeconds)
 {
-    /// <summary>The workers from which independent checks run side by side.</summary>
-    private const int MinOverlappingWorkers = 8;
-
     /// <summary>Returns the work of two parts in sequence.</summary>
     public static ForecastStage operator +(ForecastStage first, ForecastStage second) =>
         new(first.CpuSeconds + second.CpuSeconds, first.SerialSeconds + second.SerialSeconds);
@@ -20,7 +19,7 @@ internal readonly record struct ForecastStage(double CpuSeconds, double SerialSe
     public static double GetSeconds(IReadOnlyCollection<ForecastStage> independent, int workers)
     {
         var inSequence = independent.Sum(stage => stage.GetSeconds(workers));
-        if (workers < MinOverlappingWorkers || independent.Count == 0)
+        if (workers < Guess.MinWorkers || independent.Count == 0)
         {
             return inSequence;
         }

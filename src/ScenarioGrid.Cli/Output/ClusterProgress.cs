@@ -37,7 +37,7 @@ internal sealed class ClusterProgress(Terminal terminal)
 
         ReportProblem(status);
         var text = FormatProgress(status, silos?.Count(silo => silo.State is SiloSummary.Working or "draining"));
-        var update = IsSearch(status)
+        var update = status.IsSearch
             ? new ProgressUpdate(ProgressPhase.Search, text)
             : new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
             {
@@ -89,7 +89,7 @@ internal sealed class ClusterProgress(Terminal terminal)
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var open = status.Open > 0 ? Invariant($", {status.Open} open") : "";
         var cells = Invariant($"{status.Done}/{status.Cells} configurations, {status.Failed} failed");
-        var counts = $"{(IsSearch(status) ? "a search" : cells)}{disputed}{passing}{open}{stored}{repeated}";
+        var counts = $"{(status.IsSearch ? "a search" : cells)}{disputed}{passing}{open}{stored}{repeated}";
         return $"{status.Campaign} {FormatState(status.State)}{duration}: {counts}{hash}{reason}"
             + $"; status: {status.Status.ToCode()}";
     }
@@ -98,8 +98,6 @@ internal sealed class ClusterProgress(Terminal terminal)
     public static string FormatState(CampaignState state) => state.ToString().ToLowerInvariant();
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
-
-    private static bool IsSearch(CampaignStatus status) => status.Cells == 0;
 
     private static double GetCompletedFraction(CampaignStatus status) =>
         ProgressUpdate.GetShare(status.Done + (status.Tasks?.PartialCells ?? 0), status.Done, status.Cells);
@@ -134,7 +132,7 @@ internal sealed class ClusterProgress(Terminal terminal)
         var cells = Invariant($"configurations {status.Done}/{status.Cells}: {GetCompletedFraction(status):0 %}");
         if (status is not { State: CampaignState.Auditing, Tasks: { } tasks })
         {
-            return (IsSearch(status) ? "searching" : cells + eta) + count + failed + state;
+            return (status.IsSearch ? "searching" : cells + eta) + count + failed + state;
         }
 
         // A narrow terminal cuts off the end of the line, so the outlook precedes the tasks.

@@ -17,6 +17,9 @@ public enum Odds
 /// </remarks>
 public sealed class Guess : IDisposable
 {
+    /// <summary>The number of workers from which a decision leaves enough of them idle to repay guesses.</summary>
+    public const int MinWorkers = 8;
+
     private readonly CancellationTokenSource _withdrawal;
     private readonly Guess? _parent;
     private ICaseRunner _runner;

@@ -41,8 +41,11 @@ internal sealed class CampaignLifecycle(
 
         var isAuditDue = cases.Step == TaskProgress.Sweep && Campaign.State == CampaignState.Auditing;
         var step = isAuditDue ? AuditStep : cases.Step;
+        var outlook = cases.GetOutlook();
         return new TaskProgress(Math.Max(0, ledger.OpenCells + others - running), running, step, services.Silo.Name)
         {
+            StepsLeft = outlook?.Steps,
+            SecondsLeft = outlook?.SecondsLeft,
             UnfinishedPathTicks = pathTicks,
             PartialCells = Math.Min(partialCells, ledger.OpenCells),
         };

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 
 namespace ScenarioGrid.Grains.Coordination;
 
@@ -12,6 +13,8 @@ internal sealed class CaseQueue(ResultLedger ledger, GuessQueue guesses, WakeSig
     private readonly List<(CaseTask Task, OpenShard Shard)> _awaited = [];
 
     public string Step { get; set; } = TaskProgress.Sweep;
+
+    public Func<Outlook?> GetOutlook { get; set; } = () => null;
 
     public int Workers { get; set; } = 1;
 

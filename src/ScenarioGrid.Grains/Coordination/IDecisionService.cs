@@ -3,6 +3,7 @@ using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Evidence;
 using ScenarioGrid.Client.Contracts;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.Contracts;
 using ScenarioGrid.Grains.JobStore;
@@ -40,6 +41,9 @@ internal interface ICaseQueue
 {
     /// <summary>The name of the decision's current step, which the status shows.</summary>
     string Step { get; set; }
+
+    /// <summary>The function that returns what remains of the decision, which the status shows too.</summary>
+    Func<Outlook?> GetOutlook { get; set; }
 
     /// <summary>The number of workers that a batch can expect.</summary>
     int Workers { get; }

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
+using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 
 namespace ScenarioGrid.Grains.Coordination;
@@ -8,9 +9,6 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <summary>A runner whose tasks go to a coordinator's queue. It blocks its thread while it waits.</summary>
 internal sealed class QueueRunner : DividingRunner
 {
-    /// <summary>The number of workers from which a decision leaves enough of them idle to repay guesses.</summary>
-    private const int MinGuessingWorkers = 8;
-
     private readonly ConcurrentDictionary<string, bool> _authors = new();
     private readonly ICaseQueue _queue;
     private readonly CancellationToken _stop;
@@ -52,8 +50,10 @@ internal sealed class QueueRunner : DividingRunner
     public override Guess? CreateGuess()
     {
         QueueRunner Create(Guess guess) => new(Campaign, _queue, guess.Withdrawn) { Policy = Policy, Guess = guess };
-        return _queue.Workers < MinGuessingWorkers ? null : new Guess(Guess, Create, _stop);
+        return _queue.Workers < Guess.MinWorkers ? null : new Guess(Guess, Create, _stop);
     }
+
+    public override void Follow(Func<Outlook?> getOutlook) => _queue.GetOutlook = getOutlook;
 
     protected override int KeepDivision(CaseRequest request, int rangePaths) =>
         _queue.KeepDivision(request.ToJson(), rangePaths);

@@ -9,7 +9,7 @@ namespace ScenarioGrid.Grains.Coordination;
 internal sealed class SearchJournal(FencedWriter writer, WakeSignal wake)
 {
     private readonly ConcurrentQueue<string> _lines = new();
-    private readonly ConcurrentQueue<(string Hash, byte[] Text, TaskCompletionSource Stored)> _variants = new();
+    private readonly ConcurrentQueue<Variant> _variants = new();
 
     /// <summary>Adds a line to the campaign's log. Any thread may call this.</summary>
     public void Log(string line) => _lines.Enqueue(line);
@@ -18,7 +18,7 @@ internal sealed class SearchJournal(FencedWriter writer, WakeSignal wake)
     public Task AddVariantAsync(string hash, byte[] text)
     {
         var stored = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        _variants.Enqueue((hash, text, stored));
+        _variants.Enqueue(new Variant(hash, text, stored));
         wake.Set();
         return stored.Task;
     }
@@ -40,4 +40,6 @@ internal sealed class SearchJournal(FencedWriter writer, WakeSignal wake)
             variant.Stored.SetResult();
         }
     }
+
+    private sealed record Variant(string Hash, byte[] Text, TaskCompletionSource Stored);
 }

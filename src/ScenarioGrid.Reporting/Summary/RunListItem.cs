@@ -87,6 +87,7 @@ public sealed record RunListItem(
                 OtherVersion = RunCompatibility.HasSameCode(manifest.Engine, catalog) ? null : manifest.Engine,
                 DisputedCells = manifest.DisputedCells,
                 Tasks = state == "running" ? manifest.Phase ?? "" : "",
+                Outlook = state == "running" ? manifest.Outlook : null,
                 SecondsLeft = state == "running" ? EstimateSecondsLeft(manifest, done, nowUtc) : null,
             };
         }

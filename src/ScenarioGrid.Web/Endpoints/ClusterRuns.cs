@@ -143,6 +143,7 @@ public sealed class ClusterRuns(ICampaignService service, ComponentCatalog catal
             Owner = status.Owner, Reason = status.StatusReason, DisputedCells = status.DisputedCells,
             SecondsLeft = remaining is { } seconds ? Math.Round(seconds) : null,
             Tasks = status.DescribeTasks(),
+            Outlook = status.Tasks?.GetOutlook(),
             OtherVersion = RunCompatibility.HasSameCode(status.Engine, catalog) ? null : status.Engine,
         };
         return new RunSnapshot(summary, FormattableString.Invariant(
