@@ -5,8 +5,8 @@ namespace ScenarioGrid.Grains.Coordination;
 
 /// <summary>The cases that guesses have asked for, and the policy that lets idle workers simulate them.</summary>
 /// <remarks>
-/// A guess is stored like any other case, so the decision finds it by its key. Until then it is not verified, hedged or
-/// repeated after a failure, and nothing waits for it.
+/// A guess is stored like any other case, so the decision finds it by its key. Until then it is neither hedged nor
+/// repeated after a failure, and nothing waits for it or for its verification.
 /// </remarks>
 internal sealed class GuessQueue(ResultLedger ledger, AssignmentTracker tracker, FencedWriter writer, TimeProvider time)
 {
@@ -55,7 +55,10 @@ internal sealed class GuessQueue(ResultLedger ledger, AssignmentTracker tracker,
         budget -= byIsLikely[false].Where(entry => !entry.IsFree).Sum(GetSeconds);
         var affordable = byIsLikely[false].Where(entry => entry.IsWanted)
             .TakeWhile(entry => (budget -= GetSeconds(entry)) >= 0);
-        var chosen = byIsLikely[true].Where(entry => entry.IsWanted).Concat(affordable).Take(workers);
+
+        // A replica that began only when the decision takes the result would add a round at its end.
+        var likely = byIsLikely[true].Where(entry => entry.IsWanted || entry.AwaitsReplicaOn(silo));
+        var chosen = likely.Concat(affordable).Take(workers);
         return [.. chosen.Select(entry => new TaskOffer(entry.Shard, [0]))];
     }
 
@@ -116,5 +119,8 @@ internal sealed class GuessQueue(ResultLedger ledger, AssignmentTracker tracker,
         public bool IsFree => Shard.Assignments.Count == 0 && Shard.Record.Done.Count == 0;
 
         public bool IsWanted => IsFree && Tasks.Exists(task => !task.Guess!.Withdrawn.IsCancellationRequested);
+
+        public bool AwaitsReplicaOn(SiloSession silo) => Shard.Assignments.Count == 0
+            && Shard.Record.Unverified.Count > 0 && Shard.Record.Verification.CanVerify(silo.Name, 0);
     }
 }

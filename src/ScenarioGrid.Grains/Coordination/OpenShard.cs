@@ -24,7 +24,7 @@ internal sealed class OpenShard(long number, ShardRecord record)
     /// <summary>The case, or null for cells and for a case that this coordinator has not asked for yet.</summary>
     public CaseTask? Case { get; set; }
 
-    /// <summary>True if only a guess has asked for the case. It is then neither waited for nor verified.</summary>
+    /// <summary>True if only a guess has asked for the case. The campaign does not wait for it.</summary>
     public bool IsGuess => Case is { Guess: not null };
 
     /// <summary>True while a guess that has asked for the case keeps it in memory.</summary>

@@ -90,6 +90,16 @@ public sealed class GuessTests
     }
 
     [Fact]
+    public void Likely_guesses_are_verified_early_and_a_dispute_over_an_unneeded_one_is_dropped()
+    {
+        var options = Guessing with { Silos = 2, Slots = 128, WrongGuesses = 20, VerifiedShare = 1 };
+        var simulation = Run(options with { WrongGuessLength = 0.1, SilosDisagreeOnWrongGuesses = true });
+
+        Assert.Contains(simulation.Executions, task => IsWrongGuess(task.Key.Cell) && task.Value == 2);
+        Assert.Equal(0, simulation.Store.Checker.Disputed);
+    }
+
+    [Fact]
     public void Guesses_give_way_to_the_campaign_of_another_owner()
     {
         static double MeasureSecond(SimulationOptions options)

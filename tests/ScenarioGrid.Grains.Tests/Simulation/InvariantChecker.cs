@@ -53,7 +53,7 @@ public sealed partial class InvariantChecker(EventLoop loop, SimulatedStore stor
     /// <summary>Number of campaigns that completed.</summary>
     public int Completed { get; private set; }
 
-    private bool MayBeWrong => Options.FaultySilos > 0;
+    private bool MayBeWrong => Options.FaultySilos > 0 || Options.SilosDisagreeOnWrongGuesses;
 
     public void RecordDeath(string silo) => _dead.Add(silo);
 

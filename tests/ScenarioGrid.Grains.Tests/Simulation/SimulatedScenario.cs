@@ -112,7 +112,8 @@ internal sealed class SimulatedScenario(Simulation simulation, Node node, PlanCa
         var result = Case is { } number
             ? new CellResult(0, [new Estimate(number, 0, 1, 0.5, 16)], null)
             : SimulatedCells.GetResult(_plan.Campaign.Seed, cell, Options);
-        if (SimulatedCells.IsWrong(node, _plan.Campaign.Seed, Case ?? cell))
+        var isDisputed = IsWrongGuess && Options.SilosDisagreeOnWrongGuesses;
+        if (isDisputed || SimulatedCells.IsWrong(node, _plan.Campaign.Seed, Case ?? cell))
         {
             // The wrong value depends on the machine's number, so two faulty silos do not agree.
             var wrongEstimate = new Estimate(node.Name[1], 0, 1, 0.5, 16);

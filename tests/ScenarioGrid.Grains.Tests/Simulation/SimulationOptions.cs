@@ -54,6 +54,9 @@ public sealed record SimulationOptions
     /// <summary>The duration of those cases, as a multiple of that of the others.</summary>
     public double WrongGuessLength { get; init; } = 1;
 
+    /// <summary>True if every silo has another result for those cases.</summary>
+    public bool SilosDisagreeOnWrongGuesses { get; init; }
+
     /// <summary>The behaviour of those cases.</summary>
     public CellBehaviour WrongGuessBehaviour { get; init; }
 
