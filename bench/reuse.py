@@ -69,7 +69,8 @@ def run(tool: Path, folder: Path, text: str, cache: str, *, reuses: bool = True)
     seconds = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
     if not (folder / "runs/run/verdicts.json").exists():
         sys.exit(ended.stderr.decode())
-    return seconds, [(folder / "runs/run" / name).read_bytes() for name in COMPARED]
+    # A large sweep has no cells.csv.
+    return seconds, [file.read_bytes() for name in COMPARED for file in (folder / "runs/run").glob(name)]
 
 
 def measure(options: argparse.Namespace, file: Path, text: str, edits: dict[str, Edit]) -> dict[str, float]:
