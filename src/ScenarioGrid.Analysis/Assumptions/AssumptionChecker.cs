@@ -77,7 +77,7 @@ internal sealed class AssumptionChecker(DecisionState state, EvaluatedCell cell,
     }
 
     private Guess? AnticipateDraws(IEnumerable<Test> tests) => runner.CreateGuess()?.Start(
-        Odds.Likely,
+        Chance.Likely,
         tests.GroupBy(test => test.Draws, test => test.Limit).SelectMany(same => same.Key.ListNeededDraws(same)));
 
     private AssumptionCheck? FindError(List<JointDraws> all) =>

@@ -65,7 +65,7 @@ internal sealed class PairedCases
     /// <summary>Lets idle workers start cases that will be run in some configurations. Returns null if there are none.
     /// </summary>
     public Guess? Anticipate(IEnumerable<CaseRequest> cases, params double[][] configurations) =>
-        _runner.CreateGuess()?.Start(Odds.Likely, cases.SelectMany(inCase => CreateRequests(inCase, configurations)));
+        _runner.CreateGuess()?.Start(Chance.Likely, cases.SelectMany(inCase => CreateRequests(inCase, configurations)));
 
     /// <summary>Returns the exact figures of one of the cases in a configuration.</summary>
     public CaseFigures GetFigures(CaseRequest inCase, double[] configuration)

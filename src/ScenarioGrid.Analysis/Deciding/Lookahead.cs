@@ -50,8 +50,8 @@ internal sealed class Lookahead(ICaseRunner runner) : IDisposable
 
     private static IEnumerable<Work> ListSearches(DecisionState state)
     {
-        Work Create(string premise, Odds odds, Action<TacticChallenge> search) =>
-            new(TacticStep.StepName, premise, own => search(new(state, Exclude(state, own))), odds);
+        Work Create(string premise, Chance chance, Action<TacticChallenge> search) =>
+            new(TacticStep.StepName, premise, own => search(new(state, Exclude(state, own))), chance);
 
         var deciding = ListDeciding(state);
         var hasOptions = state.Frontier.Recommendation is { IsProposal: false }
@@ -62,13 +62,13 @@ internal sealed class Lookahead(ICaseRunner runner) : IDisposable
             var isSearched = state.Evidence.TacticSearches.Any(search => search.Cell == cell.Index);
             if (!isSearched)
             {
-                yield return Create($"base {cell.Index}", Odds.Possible, challenge => challenge.SearchBaseCase(cell));
+                yield return Create($"base {cell.Index}", Chance.Possible, challenge => challenge.SearchBaseCase(cell));
             }
 
             if (cell.Verdict != Verdict.Fail && deciding.Exists(other => other.Index == cell.Index))
             {
-                var odds = isSearched && cell.MeetsLimits ? Odds.Likely : Odds.Possible;
-                yield return Create($"stress {cell.Index}", odds, challenge => challenge.PrepareStressCases(cell));
+                var chance = isSearched && cell.MeetsLimits ? Chance.Likely : Chance.Possible;
+                yield return Create($"stress {cell.Index}", chance, challenge => challenge.PrepareStressCases(cell));
             }
         }
     }
@@ -156,17 +156,17 @@ internal sealed class Lookahead(ICaseRunner runner) : IDisposable
         {
             if (_guesses.TryGetValue(work.Key, out var started))
             {
-                started.Odds = work.Odds;
+                started.Chance = work.Chance;
             }
             else if (work != inProgress && runner.CreateGuess() is { } guess)
             {
-                _guesses[work.Key] = guess.Through(own => new StepRunner(work.Step, own)).Start(work.Odds, work.Run);
+                _guesses[work.Key] = guess.Through(own => new StepRunner(work.Step, own)).Start(work.Chance, work.Run);
             }
         }
     }
 
     /// <summary>A later step, and a text that changes with the assumptions under which it is needed.</summary>
-    private sealed record Work(string Step, string Premise, Action<ICaseRunner> Run, Odds Odds = Odds.Likely)
+    private sealed record Work(string Step, string Premise, Action<ICaseRunner> Run, Chance Chance = Chance.Likely)
     {
         public (string Step, string Premise) Key => (Step, Premise);
     }

@@ -21,11 +21,11 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
 
     /// <summary>Lets idle workers start the design, which depends on no result.</summary>
     public static Guess? AnticipateDesign(AttackTarget target, SearchSize size, TrialRunner runner) =>
-        runner.Anticipate(Odds.Likely, ToRequests(target, size, ListDesign(target, size)));
+        runner.Anticipate(Chance.Likely, ToRequests(target, size, ListDesign(target, size)));
 
     /// <summary>Lets idle workers start the continuation of the design.</summary>
     public static Guess? AnticipateContinuation(AttackTarget target, SearchSize size, TrialRunner runner) =>
-        runner.Anticipate(Odds.Possible, ToRequests(target, size, ListContinuation(target, size)));
+        runner.Anticipate(Chance.Possible, ToRequests(target, size, ListContinuation(target, size)));
 
     /// <summary>Runs the design. Returns the number of trials at which the pattern search must end.</summary>
     public int Survey()
@@ -50,7 +50,7 @@ internal sealed class TacticExplorer(AttackTarget target, SearchSize size, Trial
             // While the best tactics stay the same, the later polls are known.
             var centres = FindCentres();
             var later = ListPolls(centres, step / 2).Take(limit - _trials.Count);
-            using var guess = runner.Anticipate(Odds.Possible, ToRequests(target, size, later));
+            using var guess = runner.Anticipate(Chance.Possible, ToRequests(target, size, later));
             do
             {
                 Poll(centres, step);

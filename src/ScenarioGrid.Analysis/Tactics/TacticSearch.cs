@@ -43,7 +43,7 @@ internal static class TacticSearch
         var confirmation = new TacticConfirmation(runner);
         var finalists = SelectFinalists(target, trials, goals).ToList();
         var complete = finalists.Select(t => new TrialRequest(target, t, target.Paths, TrialStage.Confirmation));
-        using var allPaths = runner.Anticipate(Odds.Possible, complete);
+        using var allPaths = runner.Anticipate(Chance.Possible, complete);
         var screened = confirmation.Screen(finalists.Select(tactic => (target, tactic)));
         var decided = confirmation.Decide(SelectThreats(screened));
         TacticTrial[] confirmed = [.. decided, .. screened.Where(s => !decided.Exists(d => d.Tactic == s.Tactic))];

@@ -54,8 +54,8 @@ internal sealed class TrialRunner(ICaseRunner runner)
     }
 
     /// <summary>Lets idle workers start trials that may follow. Returns null if there are none.</summary>
-    public Guess? Anticipate(Odds odds, IEnumerable<TrialRequest> requests) => runner.CreateGuess()?.Start(
-        odds,
+    public Guess? Anticipate(Chance chance, IEnumerable<TrialRequest> requests) => runner.CreateGuess()?.Start(
+        chance,
         requests.Select(Prepare).OfType<PreparedTrial>().Where(trial => !_trials.ContainsKey(trial.Key))
             .DistinctBy(trial => trial.Key).Select(trial => trial.Case));
 

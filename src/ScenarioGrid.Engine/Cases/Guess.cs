@@ -1,7 +1,7 @@
 namespace ScenarioGrid.Engine.Cases;
 
 /// <summary>The chance that the cases of a <see cref="Guess"/> will be needed.</summary>
-public enum Odds
+public enum Chance
 {
     /// <summary>They are needed only if a search takes a certain course.</summary>
     Possible,
@@ -36,10 +36,10 @@ public sealed class Guess : IDisposable
         _runner = createRunner(this);
     }
 
-    /// <summary>The odds, which are never better than those of the parent. They may change at any time.</summary>
-    public Odds Odds
+    /// <summary>The chance, which is never better than that of the parent. It may change at any time.</summary>
+    public Chance Chance
     {
-        get => _parent?.Odds == Odds.Possible ? Odds.Possible : field;
+        get => _parent?.Chance == Chance.Possible ? Chance.Possible : field;
         set;
     }
 
@@ -54,14 +54,14 @@ public sealed class Guess : IDisposable
     }
 
     /// <summary>Starts the simulation of some cases. They are listed on the caller's thread.</summary>
-    public Guess Start(Odds odds, IEnumerable<CaseRequest> requests)
+    public Guess Start(Chance chance, IEnumerable<CaseRequest> requests)
     {
         CaseRequest[] batch = [.. requests];
-        return batch.Length == 0 ? this : Start(odds, runner => runner.Run(batch));
+        return batch.Length == 0 ? this : Start(chance, runner => runner.Run(batch));
     }
 
     /// <summary>Starts work that asks for cases.</summary>
-    public Guess Start(Odds odds, Action<ICaseRunner> work)
+    public Guess Start(Chance chance, Action<ICaseRunner> work)
     {
         void Run()
         {
@@ -75,7 +75,7 @@ public sealed class Guess : IDisposable
             }
         }
 
-        Odds = odds;
+        Chance = chance;
         new Thread(Run) { IsBackground = true }.Start();
         return this;
     }

@@ -114,7 +114,7 @@ internal sealed class GuessQueue(ResultLedger ledger, AssignmentTracker tracker,
     /// <summary>A case, and the tasks of the guesses that have asked for it.</summary>
     private sealed record Entry(OpenShard Shard, List<CaseTask> Tasks)
     {
-        public bool IsLikely => Tasks.Exists(task => task.Guess!.Odds == Odds.Likely);
+        public bool IsLikely => Tasks.Exists(task => task.Guess!.Chance == Chance.Likely);
 
         public bool IsFree => Shard.Assignments.Count == 0 && Shard.Record.Done.Count == 0;
 

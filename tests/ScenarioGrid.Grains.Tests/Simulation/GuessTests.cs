@@ -14,7 +14,7 @@ public sealed class GuessTests
         SliceSeconds = 0.05, MayFail = false,
     };
 
-    private static readonly SimulationOptions Guessing = Plain with { Guesses = Odds.Likely };
+    private static readonly SimulationOptions Guessing = Plain with { Guesses = Chance.Likely };
 
     /// <summary>Wrong guesses that would occupy every worker for a long time.</summary>
     private static readonly SimulationOptions Flooding = Guessing with { WrongGuesses = 500, WrongGuessLength = 100 };
@@ -39,11 +39,11 @@ public sealed class GuessTests
     }
 
     [Theory]
-    [InlineData(Odds.Possible, 1, 80)]
-    [InlineData(Odds.Likely, 500, 500)]
-    public void Guesses_that_are_merely_possible_are_bounded_by_the_needed_work(Odds odds, int fewest, int most)
+    [InlineData(Chance.Possible, 1, 80)]
+    [InlineData(Chance.Likely, 500, 500)]
+    public void Guesses_that_are_merely_possible_are_bounded_by_the_needed_work(Chance chance, int fewest, int most)
     {
-        var simulation = Run(Guessing with { Guesses = odds, WrongGuesses = 500 });
+        var simulation = Run(Guessing with { Guesses = chance, WrongGuesses = 500 });
 
         Assert.InRange(simulation.Executions.Keys.Count(task => IsWrongGuess(task.Cell)), fewest, most);
     }

@@ -38,7 +38,7 @@ internal sealed class SimulatedDecision(Simulation simulation, PlanCache plans) 
         CampaignRecord campaign, SweepDecision decision, ICaseQueue cases, CancellationToken stop)
     {
         var options = simulation.Options;
-        using var guess = new Guess(parent: null, _ => null!, stop) { Odds = options.Guesses ?? default };
+        using var guess = new Guess(parent: null, _ => null!, stop) { Chance = options.Guesses ?? default };
         if (options.Guesses is not null)
         {
             var numbers = Enumerable.Range(FirstWrongGuess, options.WrongGuesses)

@@ -45,8 +45,8 @@ public sealed record SimulationOptions
     /// <summary>Number of cases that the decision of each campaign needs.</summary>
     public int Cases { get; init; }
 
-    /// <summary>The odds with which a decision guesses its later cases, or null if it does not.</summary>
-    public Odds? Guesses { get; init; }
+    /// <summary>The chance with which a decision guesses its later cases, or null if it does not.</summary>
+    public Chance? Guesses { get; init; }
 
     /// <summary>Number of cases that a decision guesses first, and never needs.</summary>
     public int WrongGuesses { get; init; }
@@ -126,7 +126,7 @@ public sealed record SimulationOptions
             VerifiedShare = new[] { 0, 0.02, 0.3 }[random.Next(3)],
             Cases = hasDecision ? 120 : 0,
             CurrentCell = new int?[] { null, 0, 1 }[random.Next(3)],
-            Guesses = new Odds?[] { null, Odds.Possible, Odds.Likely }[random.Next(3)],
+            Guesses = new Chance?[] { null, Chance.Possible, Chance.Likely }[random.Next(3)],
             WrongGuesses = random.Next(20),
         };
     }
