@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { loadavg } from 'node:os';
+import { loadavg, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { LocalCluster, range, root, sum } from './local-cluster.mjs';
@@ -25,6 +25,7 @@ const benchFolder = join(root, 'bench/ScenarioGrid.Bench/bin/Release/net11.0');
 const hook = resolve(process.env.HOOK ?? join(benchFolder, 'ScenarioGrid.Bench.dll'));
 const maxRecordings = 12;
 const clockTicksPerSecond = 100;
+const bytesPerWorker = 256 * 2 ** 20;
 
 const { values: options, positionals: [file, ...campaignOptions] } = parseArgs({
   allowPositionals: true,
@@ -124,7 +125,12 @@ class Cluster extends LocalCluster {
 
   async start(workers) {
     const settings = { workers: workers / siloCount, 'requests-per-second': null, 'submits-per-minute': null };
-    const variables = { SCENARIOGRID_PLUGINS: '', DOTNET_STARTUP_HOOKS: hook, REPLAY_TAPE: tape };
+    // A silo admits a campaign by the memory of each worker, which a replaying one does not use.
+    const memory = Math.max(totalmem(), settings.workers * bytesPerWorker);
+    const variables = {
+      SCENARIOGRID_PLUGINS: '', DOTNET_STARTUP_HOOKS: hook, REPLAY_TAPE: tape,
+      DOTNET_GCTotalPhysicalMemory: memory.toString(16),
+    };
     for (const n of range(siloCount)) await this.startSilo(n, settings, variables);
   }
 

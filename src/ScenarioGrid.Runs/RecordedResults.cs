@@ -33,6 +33,9 @@ public sealed class RecordedResults
     /// <summary>True if the run has stored the verdict of every cell.</summary>
     public bool HasOutcomes => _outcomes is not null;
 
+    /// <summary>The open run, whose results replace those of the record's tables, or null.</summary>
+    private RunFolder? Loaded { get; init; }
+
     /// <summary>Reads the columns of a run and the results that its decision changed.</summary>
     /// <exception cref="RunFolderException">The results cannot be named.</exception>
     public static async Task<RecordedResults> OpenAsync(RunRecord record)
@@ -42,6 +45,21 @@ public sealed class RecordedResults
         var revisions = (outcomes is null ? null : await ReadTableAsync(record, columns, outcomes))
             ?? await ReadEvidenceAsync(record);
         return new RecordedResults(record, columns, revisions, outcomes);
+    }
+
+    /// <summary>Reads a run that is open, without its Parquet tables if possible, because wide ones are slow.</summary>
+    /// <inheritdoc cref="OpenAsync(RunRecord)"/>
+    public static async Task<RecordedResults> OpenAsync(RunFolder folder)
+    {
+        var record = folder.ToRecord();
+        if (!folder.CanCompute || record.Manifest.ResultHash is not { } hash
+            || Revisions.FromEvidence(await record.ReadEvidenceAsync(), hash) is not { } revisions)
+        {
+            return await OpenAsync(record);
+        }
+
+        var outcomes = await record.ReadAsync(RunLayout.Verdicts, RecordJson.Default.CellOutcomes);
+        return new RecordedResults(record, await record.GetColumnsAsync(), revisions, outcomes) { Loaded = folder };
     }
 
     /// <summary>Returns the stored verdicts. Those of a large sweep of 0.1.0 cover only its shortlist.</summary>
@@ -73,7 +91,7 @@ public sealed class RecordedResults
             IReadOnlyList<CellResult> results = [];
             try
             {
-                results = await _record.ReadShardAsync(shard);
+                results = Loaded?.ReadShard(shard) ?? await _record.ReadShardAsync(shard);
             }
             catch (RunFolderException e)
             {

@@ -89,16 +89,10 @@ internal sealed class ResultStore : IDisposable
     }
 
     /// <inheritdoc cref="RunFolder.Read"/>
-    public IEnumerable<CellResult> Read()
-    {
-        for (var shard = 0; shard < Shards; shard++)
-        {
-            foreach (var result in GetShardResults(shard).Values.OrderBy(r => r.Cell))
-            {
-                yield return result;
-            }
-        }
-    }
+    public IEnumerable<CellResult> Read() => Enumerable.Range(0, Shards).SelectMany(shard => Read(shard));
+
+    /// <inheritdoc cref="RunFolder.ReadShard"/>
+    public IReadOnlyList<CellResult> Read(int shard) => [.. GetShardResults(shard).Values.OrderBy(r => r.Cell)];
 
     /// <inheritdoc cref="RunFolder.Find"/>
     public CellResult? Find(long cell)

@@ -205,6 +205,9 @@ public sealed class RunFolder : IDisposable
     /// <exception cref="RunFolderException">A part is damaged.</exception>
     public IEnumerable<CellResult> Read() => Store.Read();
 
+    /// <summary>Returns the results of one shard in cell order.</summary>
+    internal IReadOnlyList<CellResult> ReadShard(int shard) => Store.Read(shard);
+
     /// <summary>Returns the result of a cell, or null if it is not available.</summary>
     public CellResult? Find(long cell) =>
         IsInMemory ? Digest.Decision.Results.FirstOrDefault(result => result.Cell == cell) : Store.Find(cell);

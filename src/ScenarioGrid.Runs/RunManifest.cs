@@ -14,8 +14,11 @@ namespace ScenarioGrid.Runs;
 public sealed record RunManifest
 {
     /// <summary>The version of the run folder layout that this program writes. It reads the earlier ones too.</summary>
-    /// <remarks>It is also the version of the files that <see cref="Files"/> lists, apart from report.json.</remarks>
-    public const int CurrentSchema = 3;
+    /// <remarks>
+    /// It is also the version of the files that <see cref="Files"/> lists, apart from report.json, and of the results
+    /// that a cluster records. A reader of version 3 would ignore a sample's replacements, and misname its cells.
+    /// </remarks>
+    public const int CurrentSchema = 4;
 
     public int Schema { get; init; } = CurrentSchema;
 

@@ -10,6 +10,8 @@ namespace ScenarioGrid.Analysis.Assumptions;
 /// </summary>
 internal sealed class ConditionStep : IDecisionStep
 {
+    public const string StepName = "conditions";
+
     /// <summary>The number of halvings, which locate the value within a sixteenth of the way to the end.</summary>
     private const int Halvings = 3;
 
@@ -17,7 +19,7 @@ internal sealed class ConditionStep : IDecisionStep
     private const int MaxRounds = 4;
 
     /// <inheritdoc/>
-    public string Name => "conditions";
+    public string Name => StepName;
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)

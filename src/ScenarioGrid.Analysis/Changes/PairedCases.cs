@@ -20,12 +20,14 @@ internal sealed class PairedCases
 
     private const double Cent = 0.01;
 
+    private readonly Campaign _stated;
     private readonly ICaseRunner _runner;
     private readonly List<(CaseRequest Request, CellResult Result)> _known = [];
 
     public PairedCases(DecisionState state, EvaluatedCell cell, ICaseRunner runner)
     {
         Campaign = state.Campaign.WithAllMeasures();
+        _stated = state.Campaign;
         _runner = runner;
         var cases = RequiredCase.FindAll(state.Campaign, cell, state.GetResult(cell.Index));
         var byIsStated = cases.ToLookup(required => required.Tactic is null, required => required.Request);
@@ -77,7 +79,7 @@ internal sealed class PairedCases
     /// <summary>Returns a case with its losses at their peaks, continued for the slowest configuration.</summary>
     public CaseRequest Continue(CaseRequest inCase, params double[][] configurations)
     {
-        var continuations = configurations.Select(values => Continuation.Create(Campaign, Configure(inCase, values)));
+        var continuations = configurations.Select(values => Continuation.Create(_stated, Configure(inCase, values)));
         return inCase with { MeasuresPeaks = true, Continuation = continuations.MaxBy(wait => wait.Horizon) };
     }
 

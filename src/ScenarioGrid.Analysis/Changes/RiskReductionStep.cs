@@ -21,6 +21,8 @@ namespace ScenarioGrid.Analysis.Changes;
 /// </remarks>
 internal sealed class RiskReductionStep : IDecisionStep
 {
+    public const string StepName = "risk reduction";
+
     /// <summary>The share of a protocol's positions that may become liquidatable at once (assumed).</summary>
     internal const double MaxLiquidatableShare = 0.001;
 
@@ -31,7 +33,7 @@ internal sealed class RiskReductionStep : IDecisionStep
     private const int ScreeningPaths = 32;
 
     /// <inheritdoc/>
-    public string Name => "risk reduction";
+    public string Name => StepName;
 
     /// <inheritdoc/>
     public DecisionEvidence? Advance(DecisionState state, ICaseRunner runner)

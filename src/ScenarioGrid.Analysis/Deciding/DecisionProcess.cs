@@ -2,7 +2,6 @@ using ScenarioGrid.Analysis.Assumptions;
 using ScenarioGrid.Analysis.Changes;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
-using ScenarioGrid.Analysis.Forecasting;
 using ScenarioGrid.Analysis.PassChecks;
 using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Tactics;
@@ -39,12 +38,12 @@ public static class DecisionProcess
         }
 
         var swept = new DecisionState(campaign, results, DecisionEvidence.None);
-        (runner as OutlookRunner)?.Observe(swept);
+        lookahead.StateChanged?.Invoke(swept);
         var alternatives = new Alternatives();
         var steps = CreateSteps(new MorePathsStep(alternatives.FindUndecided), alternatives, readSwept);
         var decided = Apply(steps, swept, runner, stop, lookahead);
         lookahead.ObserveCheck(decided, TimeStepChecker.StepName);
-        return TestOtherLimits(decided, runner, stop) ?? CheckTimeStep(decided, runner);
+        return TestOtherLimits(decided, runner, lookahead.StateChanged, stop) ?? CheckTimeStep(decided, runner);
     }
 
     /// <summary>Returns the evidence with the last check, which never changes the recommendation.</summary>
@@ -87,13 +86,14 @@ public static class DecisionProcess
 
             stop.ThrowIfCancellationRequested();
             state = state.With(added);
-            (runner as OutlookRunner)?.Observe(state);
+            lookahead?.StateChanged?.Invoke(state);
         }
     }
 
     /// <summary>Tests a proposal again without the breaches that it inherits, or returns null if it has none.</summary>
     /// <remarks>A cell that breaches a limit has faced no checks, and its tactic searches stopped early.</remarks>
-    private static DecisionEvidence? TestOtherLimits(DecisionState state, ICaseRunner runner, CancellationToken stop)
+    private static DecisionEvidence? TestOtherLimits(
+        DecisionState state, ICaseRunner runner, Action<DecisionState>? stateChanged, CancellationToken stop)
     {
         var named = new StepRunner("inherited breaches", runner);
         var limits = InheritedBreaches.FindCandidates(state, named);
@@ -114,7 +114,7 @@ public static class DecisionProcess
         var sampling = new MorePathsStep();
         IDecisionStep[] steps =
             [.. CreateVerdictSteps(sampling), .. CreateCheckSteps(), new EqualPathsStep(sampling), new ConditionStep()];
-        using var lookahead = new Lookahead(runner);
+        using var lookahead = new Lookahead(runner) { StateChanged = stateChanged };
         other = Apply(steps, other, runner, stop, lookahead);
         if (!InheritedBreaches.AreConfirmed(other, limits, named))
         {

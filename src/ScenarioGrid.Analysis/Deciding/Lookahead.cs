@@ -31,6 +31,9 @@ internal sealed class Lookahead(ICaseRunner runner) : IDisposable
     /// <summary>True if the stress map follows the decision.</summary>
     public bool ExpectsMap { get; init; }
 
+    /// <summary>Receives each state from which a step starts, in order to forecast the rest. May be null.</summary>
+    public Action<DecisionState>? StateChanged { get; init; }
+
     /// <summary>Starts the searches that follow the one in progress. The checks of unchanged cells continue.</summary>
     public void ObserveSearch(DecisionState state) =>
         Update(TacticStep.StepName, () => ListSearches(state), () => ListChecks(state));

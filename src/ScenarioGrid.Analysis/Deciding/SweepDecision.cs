@@ -137,7 +137,10 @@ public sealed class SweepDecision
         ICaseRunner runner, Func<long, CellResult> readSwept, bool forReport, CancellationToken stop)
     {
         using var followed = new OutlookRunner(_campaign, runner, forReport, TimeProvider.System);
-        using var lookahead = new Lookahead(runner) { ExpectsReport = forReport, ExpectsMap = ExpectsMap };
+        using var lookahead = new Lookahead(runner)
+        {
+            ExpectsReport = forReport, ExpectsMap = ExpectsMap, StateChanged = followed.Observe,
+        };
         var omitted = KeepsAllCells ? null : readSwept;
         var evidence = DecisionProcess.Run(_campaign, Results, omitted, followed, lookahead, stop);
         if (!forReport)

@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis.Assumptions;
+using ScenarioGrid.Analysis.Changes;
 using ScenarioGrid.Analysis.Checks;
 using ScenarioGrid.Analysis.Convergence;
 using ScenarioGrid.Analysis.Evidence;
@@ -22,8 +24,8 @@ internal sealed class OutlookRunner : ICaseRunner, IDisposable
 {
     private const string Tactics = TacticStep.StepName;
     private const string Assumptions = AssumptionStep.StepName;
-    private const string RiskReduction = "risk reduction";
-    private const string Conditions = "conditions";
+    private const string RiskReduction = RiskReductionStep.StepName;
+    private const string Conditions = ConditionStep.StepName;
     private const string TimeStep = TimeStepChecker.StepName;
 
     /// <summary>The share of a batch that is taken to remain once it is overdue.</summary>
@@ -113,6 +115,7 @@ internal sealed class OutlookRunner : ICaseRunner, IDisposable
         }
     }
 
+    /// <remarks>The other steps are never listed in advance. Their time is that of the batch in progress.</remarks>
     private static ForecastStage GetTypicalWork(CheckWork work, string step) => step switch
     {
         Tactics => work.Search,

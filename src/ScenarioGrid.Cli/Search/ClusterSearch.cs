@@ -69,7 +69,7 @@ internal static class ClusterSearch
         CheckOutcome(status);
         var bytes = await cluster.Service.GetDecisionAsync(status.Campaign, cluster.Caller);
         return RunFolder.ComputeInputHash(bytes) == status.ResultHash
-            ? ReverseStressReport.Read(bytes)
+            ? ReverseStressReport.Read(bytes, status.Campaign, status.Engine)
             : throw new GridException(GridErrorCode.ResultsDamaged, $"the result of {status.Campaign} is damaged; "
                 + $"compute it again with: scenariogrid retry {status.Campaign}");
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
@@ -11,6 +12,8 @@ namespace ScenarioGrid.Engine.Cases;
 /// <summary>The simulation of a single case, as a campaign with one cell and no stress cases.</summary>
 public static class CaseSimulator
 {
+    private static readonly CaseMemo<ConcurrentDictionary<object, double>> Exposures = new();
+
     /// <summary>Simulates a case on the calling thread.</summary>
     /// <returns>
     /// Every statistic of every measure and the residuals of the objectives and limits, or the error. The cell number
@@ -92,6 +95,7 @@ public static class CaseSimulator
         // A sum that no criterion uses has values all the same, if its terms have.
         plan.ComputeSums(plan.Cells.Settings(0), values, first: 0, request.Paths);
         var sequence = new StressCaseSequence(plan, cell: 0, values);
+        sequence.Exposure.Shared = Exposures.GetOrAdd(campaign, request, () => []);
         sequence.Advance();
         return sequence.Complete();
     }

@@ -29,6 +29,8 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <summary>The factor that lets each stage of a long wait end a long tick late (assumed).</summary>
     private const double LongWaitMargin = 1.01;
 
+    private static readonly CaseMemo<Continuation> Usual = new();
+
     /// <summary>The time in seconds until which markets keep moving, if that is later than the horizon.</summary>
     public double EndOfConditions { get; init; }
 
@@ -51,7 +53,7 @@ public sealed record Continuation(double Horizon, bool HasUnfinishedStress)
     /// <param name="campaign">The campaign.</param>
     /// <param name="request">A case that was simulated without an error, including any tactic.</param>
     public static Continuation Create(Campaign campaign, CaseRequest request) =>
-        Create(campaign, request, RuleWait.Usual);
+        Usual.GetOrAdd(campaign, request, () => Create(campaign, request, RuleWait.Usual));
 
     /// <summary>Creates the continuation that follows rules for up to a year, as far as their work allows.</summary>
     /// <inheritdoc cref="Create(Campaign, CaseRequest)"/>

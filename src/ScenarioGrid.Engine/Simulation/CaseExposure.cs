@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -20,6 +21,9 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
 
     /// <summary>The stored amounts of the case, or null to compute them.</summary>
     internal StoredFacts? Facts { get; set; }
+
+    /// <summary>The amounts that equal cases of a campaign have found, by question. May be null.</summary>
+    internal ConcurrentDictionary<object, double>? Shared { get; set; }
 
     private Instance[] Instances => _instances ??= Facts?.Start() ?? Start(plan.Campaign, settings);
 
@@ -144,7 +148,8 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
             double Find() =>
                 FindAmount(instance, Instances[instance].Port(port)[item], [instance]) ?? double.PositiveInfinity;
 
-            amount = Facts?.GetOrAdd((instance, port, item), Find) ?? Find();
+            var question = (instance, port, item);
+            amount = Facts?.GetOrAdd(question, Find) ?? Shared?.GetOrAdd(question, _ => Find()) ?? Find();
             _amounts.Add(measure, amount);
         }
 

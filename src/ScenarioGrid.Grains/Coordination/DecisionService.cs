@@ -40,7 +40,7 @@ internal sealed class DecisionService(
             var result = DividedCell.Run(plan, cell, runner, localPaths);
             return new TaskOutcome(Assignment: 0, cell / Shard.Capacity, cell, result.ToBytes())
             {
-                Contributors = runner.Authors,
+                Contributors = [.. runner.Authors.Keys],
             };
         }
 

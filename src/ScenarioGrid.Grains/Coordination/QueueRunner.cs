@@ -9,7 +9,6 @@ namespace ScenarioGrid.Grains.Coordination;
 /// <summary>A runner whose tasks go to a coordinator's queue. It blocks its thread while it waits.</summary>
 internal sealed class QueueRunner : DividingRunner
 {
-    private readonly ConcurrentDictionary<string, bool> _authors = new();
     private readonly ICaseQueue _queue;
     private readonly CancellationToken _stop;
 
@@ -27,8 +26,8 @@ internal sealed class QueueRunner : DividingRunner
     /// <summary>The share of the cluster's workers that the batches of this runner can expect.</summary>
     public double Share { get; init; } = 1;
 
-    /// <summary>The silos that have supplied results which were not verified.</summary>
-    public string[] Authors => [.. _authors.Keys];
+    /// <summary>The silos that have supplied results which were not verified, as keys.</summary>
+    public ConcurrentDictionary<string, bool> Authors { get; init; } = new();
 
     public override int Workers => (int)Math.Ceiling(Share * _queue.Workers);
 
@@ -77,7 +76,7 @@ internal sealed class QueueRunner : DividingRunner
                 var result = await task.Result.Task.WaitAsync(abandon.Token);
                 if (task.Author is { } author)
                 {
-                    _authors[author] = true;
+                    Authors[author] = true;
                 }
 
                 report(position, result);

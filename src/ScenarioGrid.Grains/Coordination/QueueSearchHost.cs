@@ -17,18 +17,20 @@ namespace ScenarioGrid.Grains.Coordination;
 internal sealed class QueueSearchHost(
     Campaign submitted, ICaseQueue queue, SearchJournal journal, CancellationToken stop) : SearchHost(queue.Rate, stop)
 {
-    private readonly ConcurrentDictionary<string, bool> _authors = new();
     private readonly HashSet<string> _storedVariants = [];
 
     /// <inheritdoc cref="QueueRunner.Authors"/>
-    public string[] Authors => [.. _authors.Keys];
+    public ConcurrentDictionary<string, bool> Authors { get; } = new();
 
     protected override int Workers => queue.Workers;
 
     public override ICaseRunner CreateRunner(Campaign campaign, int runners = 1)
     {
-        var runner = new QueueRunner(campaign, queue, Stop) { Policy = Policy, Share = DividedCells.GetShare(runners) };
-        return new VariantRunner(runner, StoreVariant(campaign), _authors);
+        var runner = new QueueRunner(campaign, queue, Stop)
+        {
+            Policy = Policy, Share = DividedCells.GetShare(runners), Authors = Authors,
+        };
+        return new VariantRunner(runner, StoreVariant(campaign));
     }
 
     protected override IReadOnlyList<CellResult> RunWhole(
@@ -62,18 +64,15 @@ internal sealed class QueueSearchHost(
     }
 
     /// <summary>A runner whose requests name their variant.</summary>
-    private sealed class VariantRunner(QueueRunner inner, string? variant, ConcurrentDictionary<string, bool> authors)
-        : ICaseRunner
+    private sealed class VariantRunner(ICaseRunner inner, string? variant) : ICaseRunner
     {
         public int Workers => inner.Workers;
 
         public void BeginStep(string name) => inner.BeginStep(name);
 
-        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests)
-        {
-            var results = inner.Run([.. requests.Select(request => request with { Variant = variant })]);
-            Array.ForEach(inner.Authors, author => authors[author] = true);
-            return results;
-        }
+        public Guess? CreateGuess() => inner.CreateGuess()?.Through(own => new VariantRunner(own, variant));
+
+        public IReadOnlyList<CellResult> Run(IReadOnlyList<CaseRequest> requests) =>
+            inner.Run([.. requests.Select(request => request with { Variant = variant })]);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class SearchService(
         var size = CellSize.From(plan);
         return new FoundSweep(
             submission with { Text = plan.Campaign.Text, FollowUp = null },
-            records is null ? size : size.WithRecord(plan), found.Results, host.Authors)
+            records is null ? size : size.WithRecord(plan), found.Results, [.. host.Authors.Keys])
         {
             Layout = ResultLayout.ComputeHash(plan.Campaign),
             Columns = records is null ? null : RecordStore.Begin(plan.Campaign, record.Engine),

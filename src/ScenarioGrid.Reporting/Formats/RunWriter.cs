@@ -25,11 +25,10 @@ public static class RunWriter
     /// <summary>Adds <c>cells.csv</c> to a record that was fetched from a cluster, unless the sweep is large.</summary>
     public static async Task AddCellTableAsync(RunFolder folder, CancellationToken stop)
     {
-        var record = folder.ToRecord();
-        var results = await RecordedResults.OpenAsync(record);
+        var results = await RecordedResults.OpenAsync(folder);
         if (results is { HasOutcomes: true, IsLargeSweep: false })
         {
-            var table = new CellTable(results.Columns, await results.GetOutcomesAsync(), record.Reason);
+            var table = new CellTable(results.Columns, await results.GetOutcomesAsync(), folder.ToRecord().Reason);
             var rows = results.ReadAsync(stop).ToBlockingEnumerable(stop);
             folder.AmendRecord(new RecordFile(RunLayout.Cells, to => table.WriteCsv(to, rows)));
         }

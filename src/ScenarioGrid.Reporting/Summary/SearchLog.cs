@@ -20,7 +20,7 @@ public sealed class SearchLog(Action<string> write) : ISearchLog
 
     /// <inheritdoc/>
     public void BeginRound(SearchPhase phase, Campaign campaign, int cells) =>
-        write(Invariant($"{SearchPhaseText.GetLabel(phase)}: {cells} configurations x {campaign.PathsText} paths"));
+        write($"{SearchPhaseText.GetLabel(phase)}: {Prose.Count(cells, "configuration")} x {campaign.PathsText} paths");
 
     /// <inheritdoc/>
     public void EndRound(SearchPhase phase, IReadOnlyList<CellResult> results)

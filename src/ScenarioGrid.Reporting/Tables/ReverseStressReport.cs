@@ -3,12 +3,16 @@ using System.Text.Json.Serialization;
 using ScenarioGrid.Analysis.Search;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Statistics;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Reporting.Tables;
 
-/// <summary>Everything that a reverse stress test prints. A cluster stores it, and any version can read it.</summary>
+/// <summary>Everything that a reverse stress test prints. A cluster stores it, and later versions read it.</summary>
 public sealed record ReverseStressReport
 {
+    /// <summary>The version of the stored form.</summary>
+    public int Schema { get; init; } = RunManifest.CurrentSchema;
+
     /// <summary>The reason for the status.</summary>
     public required StatusReason Reason { get; init; }
 
@@ -49,8 +53,16 @@ public sealed record ReverseStressReport
     };
 
     /// <summary>Reads the output of <see cref="ToBytes"/>.</summary>
-    public static ReverseStressReport Read(byte[] bytes) =>
-        JsonSerializer.Deserialize(bytes, ReverseStressJson.Default.ReverseStressReport)!;
+    /// <param name="bytes">The stored form.</param>
+    /// <param name="campaign">The campaign's id.</param>
+    /// <param name="engine">The version that has stored it.</param>
+    /// <exception cref="RunFolderException">The format is newer than this version.</exception>
+    public static ReverseStressReport Read(byte[] bytes, string campaign, string engine)
+    {
+        using var json = JsonDocument.Parse(bytes);
+        RunManifest.CheckSchema(campaign, json.RootElement.GetProperty(nameof(Schema)).GetInt32(), engine);
+        return json.Deserialize(ReverseStressJson.Default.ReverseStressReport)!;
+    }
 
     /// <summary>Returns the stored form. Equal reports have equal bytes.</summary>
     public byte[] ToBytes() => JsonSerializer.SerializeToUtf8Bytes(this, ReverseStressJson.Default.ReverseStressReport);

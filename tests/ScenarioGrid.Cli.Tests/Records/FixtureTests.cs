@@ -39,6 +39,7 @@ public sealed class FixtureTests : IDisposable
     [InlineData("manifest-3")]
     [InlineData("78bc46076")]
     [InlineData("replacements")]
+    [InlineData("manifest-4")]
     public async Task Every_verdict_and_figure_of_a_run_folder_comes_back(string release)
     {
         var expected = Unpack($"{release}/runs");
@@ -101,6 +102,7 @@ public sealed class FixtureTests : IDisposable
     [InlineData("78bc46076/redis")]
     [InlineData("78bc46076/garnet")]
     [InlineData("garnet-2/garnet")]
+    [InlineData("manifest-4/redis")]
     public async Task Every_campaign_snapshot_and_monitor_of_a_store_comes_back(string fixture)
     {
         Skip.If(fixture.EndsWith("redis", StringComparison.Ordinal) && StoreProgram.FindRedis() is null, "needs Redis");

@@ -8,6 +8,7 @@ using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Grains.JobStore;
 using ScenarioGrid.Reporting.Tables;
+using ScenarioGrid.Runs;
 
 namespace ScenarioGrid.Grains.Tests.Coordination;
 
@@ -67,15 +68,18 @@ public sealed class SearchServiceTests
           eth.volatility: [100 %/yr]
         """;
 
-    [Fact]
-    public async Task A_search_with_a_challenge_is_one_campaign_and_has_the_results_of_one_thread()
+    [Theory]
+    [InlineData(2, false), InlineData(16, true)]
+    public async Task A_search_with_a_challenge_is_one_campaign_and_has_the_results_of_one_thread(
+        int workers, bool guesses)
     {
         var log = new PhaseList();
         var local = await RobustSearch.RunAsync(Read(Text), new LocalSearchHost(workers: 1, default) { Log = log });
-        await using var cluster = await TestCluster.Start(silos: 2);
+        await using var cluster = await TestCluster.Start(silos: 2, workers: workers);
 
         var status = await RunAsync(cluster, new CampaignSubmission(Text, 64) { FollowUp = "balance" });
 
+        Assert.Equal(guesses, status.Counts.GetValueOrDefault(CounterNames.Guesses) > 0);
         Assert.Contains(SearchPhase.Alternatives, log);
         await AssertSameAsync(local, cluster, status);
     }
@@ -118,6 +122,22 @@ public sealed class SearchServiceTests
         Assert.Equal(result!.Status, status.Status);
         Assert.Single(await cluster.Service.ListAsync(Caller.Local));
         Assert.Empty(await cluster.Store.GetMembersAsync(StoreKeys.Variants(status.Campaign)));
+    }
+
+    [Fact]
+    public void The_report_of_a_reverse_stress_test_in_a_newer_format_is_refused()
+    {
+        var report = new ReverseStressReport
+        {
+            Reason = StatusReason.Checked, Sentences = ["It holds."], FailedCases = 0, Points = [], Rows = [],
+            Unscaled = [],
+        };
+        ReverseStressReport Read(int schema) =>
+            ReverseStressReport.Read((report with { Schema = schema }).ToBytes(), "window-01", "9.0.0+abc");
+
+        Assert.Equal(report.Sentences, Read(RunManifest.CurrentSchema).Sentences);
+        var error = Assert.Throws<RunFolderException>(() => Read(RunManifest.CurrentSchema + 1));
+        Assert.Contains("9.0.0 or later", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -174,7 +174,7 @@ public class ResumeCommandTests(SmallRun run)
     }
 
     [Theory]
-    [InlineData("\"schema\": 3", "\"schema\": 4", ExitCode.NotFound, "schema 4 is newer than this version reads (3)")]
+    [InlineData("\"schema\": 4", "\"schema\": 5", ExitCode.NotFound, "schema 5 is newer than this version reads (4)")]
     [InlineData("\"engine\": \"", "\"engine\": \"9.", ExitCode.Usage, "OTHER_VERSION")]
     public async Task A_run_of_a_newer_version_is_rejected(string from, string to, int exit, string message)
     {

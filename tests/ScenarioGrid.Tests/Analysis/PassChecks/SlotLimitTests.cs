@@ -79,6 +79,22 @@ public sealed class SlotLimitTests
         Assert.Equal(waits, continuation.Horizon > 60 * TimeSpan.SecondsPerDay);
     }
 
+    [Fact]
+    public void Only_equal_cases_of_one_campaign_share_their_continuation()
+    {
+        var attacked = CreateBridges("attacked", "attacked", "shock: key-compromise", "delayMax.p50 < 100d");
+        var spare = CreateBridges("attacked", "spare", "shock: key-compromise", "delayMax.p50 < 100d");
+        var settings = new ScenarioPlan(attacked).Cells.Settings(0);
+        Continuation Create(Campaign campaign, double[] values) =>
+            Continuation.Create(campaign, new CaseRequest([.. values], campaign.Paths));
+
+        var first = Create(attacked, settings);
+
+        Assert.Same(first, Create(attacked, settings));
+        Assert.True(Create(spare, new ScenarioPlan(spare).Cells.Settings(0)).Horizon < first.Horizon);
+        Assert.NotSame(first, Continuation.Create(attacked, new CaseRequest(settings, attacked.Paths + 1)));
+    }
+
     [Theory]
     [InlineData("10k USD", StatusReason.HiddenLoss), InlineData("10B USD", StatusReason.Checked)]
     public void The_fund_of_a_substitute_of_another_kind_must_not_run_out(string fund, StatusReason expected)
