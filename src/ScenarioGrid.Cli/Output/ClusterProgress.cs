@@ -31,18 +31,21 @@ internal sealed class ClusterProgress(Terminal terminal)
 
         if (isFirst && status is { HasEnded: false, StoredCells: > 0 })
         {
-            terminal.WriteMessage(Invariant(
-                $"{status.Campaign}: {status.StoredCells} of {status.Cells} configurations were simulated before"));
+            terminal.WriteMessage(Invariant($"{status.Campaign}: {status.StoredCells} of {status.Cells} ")
+                + "configurations were simulated before, at least in part");
         }
 
         ReportProblem(status);
         var text = FormatProgress(status, silos?.Count(silo => silo.State is SiloSummary.Working or "draining"));
-        var update = status.IsSearch
-            ? new ProgressUpdate(ProgressPhase.Search, text)
-            : new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
+        var update = status switch
+        {
+            { IsSearch: true } => new ProgressUpdate(ProgressPhase.Search, text),
+            { State: CampaignState.Auditing } => new ProgressUpdate(ProgressPhase.Decide, text),
+            _ => new ProgressUpdate(ProgressPhase.Simulate, text, status.Done, status.Cells)
             {
                 Fraction = GetCompletedFraction(status),
-            };
+            },
+        };
         terminal.ShowProgress(update with
         {
             Step = status is { State: CampaignState.Auditing, Tasks: { } tasks }
@@ -83,19 +86,25 @@ internal sealed class ClusterProgress(Terminal terminal)
             : "";
         var hash = FormatHash(status.ResultHash);
         var repeated = status.Repeated > 0 ? Invariant($", {status.Repeated} recomputed") : "";
-        var stored = status.StoredCells > 0 ? Invariant($", {status.StoredCells} simulated before") : "";
+        var stored = status.StoredCells > 0
+            ? Invariant($", {status.StoredCells} simulated before (at least in part)")
+            : "";
         var reason = status is { State: CampaignState.Cancelled, Reason: { Length: > 0 } text } ? $": {text}" : "";
         var disputed = status.DisputedCells > 0 ? Invariant($", {status.DisputedCells} disputed") : "";
         var passing = status.Passing is { } count ? Invariant($", {count} checked and passing") : "";
         var open = status.Open > 0 ? Invariant($", {status.Open} open") : "";
         var cells = Invariant($"{status.Done}/{status.Cells} configurations, {status.Failed} failed");
         var counts = $"{(status.IsSearch ? "a search" : cells)}{disputed}{passing}{open}{stored}{repeated}";
-        return $"{status.Campaign} {FormatState(status.State)}{duration}: {counts}{hash}{reason}"
+        return $"{status.Campaign} {FormatState(status)}{duration}: {counts}{hash}{reason}"
             + $"; status: {status.Status.ToCode()}";
     }
 
     /// <summary>Returns a state as the HTTP API spells it.</summary>
     public static string FormatState(CampaignState state) => state.ToString().ToLowerInvariant();
+
+    /// <summary>Returns the state of a campaign. A search has no sweep to audit, so it runs until it ends.</summary>
+    public static string FormatState(CampaignStatus status) =>
+        FormatState(status is { IsSearch: true, HasEnded: false } ? CampaignState.Running : status.State);
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 

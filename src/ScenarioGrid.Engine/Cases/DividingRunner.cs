@@ -94,7 +94,9 @@ public abstract class DividingRunner(Campaign campaign) : ICaseRunner
         var tasks = new List<CaseTask>();
         foreach (var (position, divided) in cases.Index())
         {
-            PathRange[] ranges = [.. sizes[position].Divide(KeepDivision(divided.Request, chosen[position]))];
+            var hasChoice = sizes[position].IsDivisible;
+            var rangePaths = hasChoice ? KeepDivision(divided.Request, chosen[position]) : chosen[position];
+            PathRange[] ranges = [.. sizes[position].Divide(rangePaths)];
             var known = (sizes[position] with { Paths = divided.KnownPaths }).Divide(sizes[position].MaxRangePaths);
             tasks.AddRange(ranges.Length > 1
                 ? ranges.Concat(known).Select(range => new CaseTask(position, range, divided.CreateRequest(range)))

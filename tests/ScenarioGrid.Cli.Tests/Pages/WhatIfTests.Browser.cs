@@ -49,6 +49,11 @@ public sealed partial class WhatIfTests
         await page.Locator("#term").SelectOptionAsync("supplyCap");
         await Expect(value).ToHaveValueAsync("1200");
         await site.AssertHealthyAsync(page, "what-if-book");
+
+        await page.SetViewportSizeAsync(360, 740);
+        await value.FillAsync("abc");
+        await Expect(page.Locator("#error")).ToContainTextAsync("abc");
+        await Expect(page.Locator("#error")).ToBeInViewportAsync();
     }
 
     [SkippableTheory]

@@ -22,7 +22,7 @@ internal static class ClusterStatusCommand
         ];
 
     private static readonly string[] Titles =
-        ["silo", "host", "state", "busy", "slots", "tasks", "path-ticks/s", "report age ms", "engine", "started"];
+        ["silo", "host", "state", "busy", "workers", "tasks", "path-ticks/s", "report age ms", "engine", "started"];
 
     public static Command Create()
     {

@@ -90,7 +90,10 @@ internal sealed class CampaignArguments(Option<string?>? runCluster = null)
     public string FormatCommand(string command, ParseResult parsed, int paths)
     {
         var tokens = parsed.Tokens.Where(token => token.Type != TokenType.Command).Select(t => t.Value).ToList();
-        if (tokens.IndexOf(Paths.Name) is >= 0 and var index)
+
+        // The workers of a plan may be those of a cluster.
+        string[] replaced = parsed.CommandResult.Command.Name == command ? [Paths.Name] : [Paths.Name, "--workers"];
+        foreach (var index in replaced.Select(name => tokens.IndexOf(name)).Where(index => index >= 0))
         {
             tokens.RemoveRange(index, 2);
         }

@@ -81,7 +81,7 @@ internal static class ListCommand
             {
                 var submitted = DateTimeOffset.FromUnixTimeMilliseconds(campaign.SubmittedMs).UtcDateTime;
                 var text = submitted.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
-                rows.Add(campaign.Campaign, campaign.Owner, ClusterProgress.FormatState(campaign.State), campaign.Cells,
+                rows.Add(campaign.Campaign, campaign.Owner, ClusterProgress.FormatState(campaign), campaign.Cells,
                     campaign.Done, campaign.Failed, campaign.Priority.ToString().ToLowerInvariant(),
                     new FormattedValue(text, Age(text, now)), campaign.Status.ToCode());
             }

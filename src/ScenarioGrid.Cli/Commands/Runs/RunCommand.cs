@@ -111,6 +111,6 @@ internal static class RunCommand
         }
 
         var stored = sweep.StoredCells.Length;
-        return stored > 0 ? FormattableString.Invariant($", {stored} simulated before") : "";
+        return stored > 0 ? FormattableString.Invariant($", {stored} simulated before, at least in part") : "";
     }
 }

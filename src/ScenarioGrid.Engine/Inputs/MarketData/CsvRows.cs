@@ -7,7 +7,7 @@ namespace ScenarioGrid.Engine.Inputs.MarketData;
 
 /// <summary>The rows of a text file whose cells are separated by semicolons, tabs, commas or vertical bars.</summary>
 /// <remarks>Cells are quoted as in RFC 4180. The encoding is UTF-8 unless a byte order mark states otherwise. Rows of
-/// empty cells are skipped, and so are the lines above the header.</remarks>
+/// empty cells are skipped, and so are comments and the lines above the header.</remarks>
 /// <param name="file">The file's name for messages.</param>
 /// <param name="stream">The content, which must be seekable.</param>
 internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
@@ -44,12 +44,28 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
             yield break;
         }
 
+        int? firstMarked = null;
+        var hasUnmarked = false;
         foreach (var (reader, line) in Scan(stream, CreateCellOptions(_start?.Delimiter ?? ',')))
         {
-            if ((IsList || line >= _start!.Line) && ReadCells(reader.Current) is { } cells)
+            var isBelowHeader = !IsList && line > _start!.Line;
+            var isMarked = reader.Current.Span.StartsWith('#');
+            var isSkipped = isBelowHeader ? Comment().IsMatch(reader.Current.Span) : !IsList && line < _start!.Line;
+            if (isSkipped || ReadCells(reader.Current) is not { } cells)
             {
-                yield return new SourceRow(line, cells.Length, column => cells[column]);
+                continue;
             }
+
+            // Every id of a file may start with #. If only some do, they may be rows that were commented out.
+            firstMarked ??= isBelowHeader && isMarked ? line : null;
+            hasUnmarked |= isBelowHeader && !isMarked;
+            if (firstMarked is { } marked && hasUnmarked)
+            {
+                throw CreateError(marked, "starts with #, unlike other rows; put a space after the # to skip the "
+                    + "row, or put its first cell in quotation marks to read it");
+            }
+
+            yield return new SourceRow(line, cells.Length, column => cells[column]);
         }
     }
 
@@ -231,6 +247,9 @@ internal sealed partial class CsvRows(string file, Stream stream) : IRowSource
 
     private PriceFileException CreateError(int line, string problem) =>
         new($"{file}: line {line} {problem}") { Line = line };
+
+    [GeneratedRegex(@"^#+( |[,;|\t]*\z)")]
+    private static partial Regex Comment();
 
     /// <summary>Matches Excel's line that names the delimiter, and a vendor's address.</summary>
     [GeneratedRegex("^\"?(sep=|https?://)")]

@@ -32,7 +32,7 @@ public sealed class CsvRowsTests : IDisposable
         {
             var (rows, style, encoding) = Gen.Select(table, layout, encodings).Generate(random, null, out _);
             var (delimiter, ending, quotesAll) = style;
-            string Format(string text) => quotesAll || text.AsSpan().ContainsAny("\",;\t|\n")
+            string Format(string text) => quotesAll || text.AsSpan().ContainsAny("\",;\t|\n") || text is ['#', ..]
                 ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
                 : text;
             var lines = Array.ConvertAll(rows, row => string.Join(delimiter, row.Select(Format)) + ending);
@@ -112,6 +112,29 @@ public sealed class CsvRowsTests : IDisposable
 
         Assert.Equal("The \"Big\" Fund, Inc.", Assert.Single(book.Accounts).Id);
         Assert.Equal(1_500_000, book.Accounts[0].Holdings[1].Borrowed);
+    }
+
+    [Theory]
+    [InlineData("1,2\n# a note\n3,4\n# the end, at last, today\n", new[] { 2.0, 4 })]
+    [InlineData("1,2\n# 5,6\n#,\n3,4\n", new[] { 2.0, 4 })]
+    [InlineData("#1,2\n# a note\n#3,4\n", new[] { 2.0, 4 })]
+    [InlineData("1,2\n\"# 5\",6\n\"#3\",4\n", new[] { 2.0, 6, 4 })]
+    public void A_comment_below_the_header_is_skipped_but_an_id_is_not(string rows, double[] expected)
+    {
+        var values = Read(Write($"a,b\n{rows}"), B, (file, column) => file.Number(column));
+
+        Assert.Equal(expected, values.Select(value => value!.Value));
+        Assert.False(_problems.HasErrors);
+    }
+
+    [Theory]
+    [InlineData("1,2\n#3,4\n5,6\n", 3), InlineData("#1,2\n3,4\n", 2)]
+    public void A_row_that_may_have_been_commented_out_is_never_read_as_data(string rows, int line)
+    {
+        Read(Write($"a,b\n{rows}"), B, (file, column) => file.Number(column));
+
+        Assert.True(_problems.HasErrors);
+        Assert.Equal(line, _problems.Sorted().Single(p => p.Message.Contains('#', StringComparison.Ordinal)).Line);
     }
 
     [Theory]
