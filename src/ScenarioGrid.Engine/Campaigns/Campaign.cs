@@ -272,8 +272,9 @@ public sealed record Campaign
     /// <summary>Returns the index of a measure in each named case in which its instance takes part.</summary>
     public IEnumerable<int> FindInCases(string name) =>
         from index in Enumerable.Range(0, Measures.Count)
+        where Measures[index].BaseName == name
         let measure = Measures[index]
-        where measure.BaseName == name && NamedCases[measure.Case].Includes(Instances[measure.Instance].Name)
+        where NamedCases[measure.Case].Includes(Instances[measure.Instance].Name)
         select index;
 
     /// <summary>Returns the index of a measure in one named case, or -1.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
@@ -13,6 +14,8 @@ namespace ScenarioGrid.Engine.Cases;
 public static class CaseSimulator
 {
     private static readonly CaseMemo<ConcurrentDictionary<object, double>> Exposures = new();
+
+    private static readonly ConditionalWeakTable<Campaign, SimulationStore> Grids = [];
 
     /// <summary>Simulates a case on the calling thread.</summary>
     /// <returns>
@@ -83,7 +86,9 @@ public static class CaseSimulator
     /// <param name="columns">The values of the measures of <see cref="CaseRequest.GetValueColumns"/>.</param>
     internal static CellResult Evaluate(Campaign campaign, CaseRequest request, IReadOnlyList<double[]> columns)
     {
-        var plan = CreatePlan(campaign, request);
+        // Choosing a time grid starts the scenario, and a tactic has the same grid in all its checks.
+        var grids = Grids.GetValue(campaign, _ => SimulationStore.CreateInMemory());
+        var plan = CreatePlan(campaign, request, store: grids);
         var undefined = new double[request.Paths];
         Array.Fill(undefined, double.NaN);
         double[][] values = [.. plan.Campaign.Measures.Select(m => m.IsSum ? new double[request.Paths] : undefined)];
