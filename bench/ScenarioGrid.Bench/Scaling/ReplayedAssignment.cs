@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
@@ -23,9 +22,6 @@ internal sealed class ReplayedAssignment(
 
     /// <summary>The time after which a worker that waits for a recording reports that it is alive.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(3);
-
-    /// <summary>The second condition for handing a cell back, or null in a build that lacks it.</summary>
-    private static readonly MethodInfo? JoinCondition = typeof(DivisionPolicy).GetMethod("AreJoinsAffordable");
 
     private static readonly ConditionalWeakTable<ScenarioPlan, string> PlanKeys = [];
 
@@ -153,7 +149,7 @@ internal sealed class ReplayedAssignment(
         var policy = services.GetRequiredService<DivisionPolicy>();
         _mayHandBack = false;
         _isHandedBack = slice.Result is [] && policy.IsExpensive(sweep, slice.Own.Seconds, pathTicks)
-            && JoinCondition?.Invoke(policy, [sweep, slice.Own.Seconds / pathTicks]) is not false;
+            && policy.AreJoinsAffordable(sweep, slice.Own.Seconds / pathTicks);
         _pathTicks = _isHandedBack ? pathTicks : 0;
         return _isHandedBack ? slice.Own : default;
     }
