@@ -103,14 +103,14 @@ internal sealed class RunPipeline(RunFolder run, ISweep sweep, IRunScreen screen
     /// </summary>
     private async Task<DecisionEvidence> DecideAsync(CancellationToken stop)
     {
+        var store = run.KeepValues(sweep.Store);
         DecisionEvidence Gather()
         {
-            var shared = sweep.Store;
             var runner = new LocalCaseRunner(run.Campaign, CreateOptions(stop))
             {
                 CountPathTicks = run.Work.Add,
                 Rate = run.Manifest.GetSweepRate(),
-                Store = run.HasLock ? shared.WithRun(run.FullPath) : shared,
+                Store = store,
             };
             var cases = new FolderCaseRunner(run, runner);
             return run.Digest.Decision.GatherEvidence(cases, cell => run.Find(cell)!, forReport: true, stop);

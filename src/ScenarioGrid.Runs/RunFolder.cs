@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using ScenarioGrid.Analysis.Records;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reuse;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
@@ -396,6 +397,10 @@ public sealed class RunFolder : IDisposable
 
     /// <summary>Computes the input hash of a campaign file: its SHA-256 in lower-case hexadecimal.</summary>
     public static string ComputeInputHash(byte[] text) => Convert.ToHexStringLower(SHA256.HashData(text));
+
+    /// <summary>Returns a store that also keeps values in the run's folder, for as long as the run is locked.</summary>
+    public SimulationStore KeepValues(SimulationStore shared) =>
+        _lock is { } held ? shared.WithRun(FullPath, held.Release) : shared;
 
     /// <summary>Closes the run's files and releases its lock.</summary>
     public void Dispose()

@@ -4,6 +4,7 @@ namespace ScenarioGrid.Runs;
 /// <remarks>The operating system releases the lock when the process that holds it ends.</remarks>
 internal sealed class RunLock : IDisposable
 {
+    private readonly CancellationTokenSource _release = new();
     private FileStream? _file;
     private string _runPath;
 
@@ -12,6 +13,9 @@ internal sealed class RunLock : IDisposable
         _runPath = runPath;
         Open();
     }
+
+    /// <summary>Is cancelled just before the lock is released.</summary>
+    public CancellationToken Release => _release.Token;
 
     /// <summary>Locks a run.</summary>
     /// <param name="runPath">The run's folder.</param>
@@ -81,9 +85,12 @@ internal sealed class RunLock : IDisposable
     {
         if (_file is not null)
         {
+            _release.Cancel();
             File.Delete(GetLockPath(_runPath));
             Close();
         }
+
+        _release.Dispose();
     }
 
     private void Open()

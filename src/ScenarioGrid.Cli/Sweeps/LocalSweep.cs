@@ -37,11 +37,11 @@ internal sealed class LocalSweep(RunFolder run, int workers, Action<RunProgress>
         if (earlier is not null)
         {
             // A run may come from anyone, so its paths stay out of the user's cache.
-            PathTable.CreateIfSmall(earlier)?.CopyTo(SimulationStore.None.WithRun(run.FullPath), stop);
+            PathTable.CreateIfSmall(earlier)?.CopyTo(run.KeepValues(SimulationStore.None), stop);
         }
 
         var paths = PathTable.CreateIfSmall(run);
-        var store = Store.WithRun(run.FullPath);
+        var store = run.KeepValues(Store);
         var served = await Task.Run(() => AddStoredCells(paths, stop), stop);
         ICellSource cells = SingleThreadCellSource.IsSuitable(run.Campaign, run.Grid.Count - served)
             ? new SingleThreadCellSource(paths, run.Work) { Store = store.Shared }

@@ -61,9 +61,13 @@ public sealed class SimulationStore
     /// <summary>Returns the store that also keeps values in the folder of a run, so that it can be resumed anywhere.
     /// </summary>
     /// <remarks>A run may come from anyone, so what is read from its folder never enters the shared one.</remarks>
-    public SimulationStore WithRun(string folder)
+    /// <param name="folder">The folder of the run.</param>
+    /// <param name="release">Ends the writing to that folder, because a cancelled simulation may outlast its run.
+    /// </param>
+    public SimulationStore WithRun(string folder, CancellationToken release)
     {
         var run = new ValueFolder(folder, RunBytes);
+        release.Register(run.StopWriting);
         IRecordStore[] sources = [.. _sources, run];
         return new SimulationStore(sources, [.. _targets, run], new SimulationStore(sources, _targets, shared: null));
     }

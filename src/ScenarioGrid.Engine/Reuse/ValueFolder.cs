@@ -33,11 +33,21 @@ internal sealed class ValueFolder(string path, long maxBytes) : IRecordStore
 
     private readonly Lock _lock = new();
     private readonly Dictionary<ulong, SystemFiles> _systems = [];
+    private bool _isReadOnly;
 
     public int MaxRecordBytes => ValueRecord.MaxBytes / 2;
 
     /// <summary>Deletes the records in a folder.</summary>
     public static void Clear(string folder) => new ValueFolder(folder, maxBytes: 0).MakeRoom(bytes: 0);
+
+    /// <summary>Waits for a record that is being added, and discards all later ones.</summary>
+    public void StopWriting()
+    {
+        lock (_lock)
+        {
+            _isReadOnly = true;
+        }
+    }
 
     public IEnumerable<ListedRecord> List(SimulationKey key)
     {
@@ -76,7 +86,7 @@ internal sealed class ValueFolder(string path, long maxBytes) : IRecordStore
         lock (_lock)
         {
             var system = Open(key.System);
-            if (system.IsWritable && !Try(() => Append(system, words)))
+            if (!_isReadOnly && system.IsWritable && !Try(() => Append(system, words)))
             {
                 // On a full disk, the run needs the space. A file that has merely been evicted is begun again.
                 system.IsWritable = system.Written is { } written && system.Length > 0 && !File.Exists(written);

@@ -44,6 +44,23 @@ public sealed class InterruptedDecisionTests : IDisposable
         Assert.Equal(expected, DecisionFormat.Write(outcome.Evidence, ""));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_simulation_writes_to_its_run_only_while_the_run_is_locked(bool isLocked)
+    {
+        using var folder = RunFolder.Create(_root, "late", _campaign, blockPaths: 64, DateTime.UnixEpoch);
+        var store = folder.KeepValues(SimulationStore.None);
+        if (!isLocked)
+        {
+            folder.Dispose();
+        }
+
+        store.Add(new SimulationKey(1, 2), [3.0]);
+
+        Assert.Equal(isLocked ? 1 : 0, Directory.GetFiles(folder.FullPath, "*.values").Length);
+    }
+
     [Fact]
     [Trait("Length", "Long")]
     public async Task Only_other_evidence_for_the_same_results_supersedes_a_decision()
@@ -85,7 +102,7 @@ public sealed class InterruptedDecisionTests : IDisposable
     /// <summary>Passes every request through JSON, and is interrupted after a number of cases.</summary>
     private sealed class RemoteRunner(Campaign campaign, RunFolder folder, int maxCases = int.MaxValue) : ICaseRunner
     {
-        private readonly SimulationStore _store = SimulationStore.None.WithRun(folder.FullPath);
+        private readonly SimulationStore _store = folder.KeepValues(SimulationStore.None);
 
         public int Cases { get; private set; }
 

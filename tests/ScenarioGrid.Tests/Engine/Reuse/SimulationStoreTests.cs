@@ -260,9 +260,10 @@ public sealed class SimulationStoreTests : IDisposable
     public void The_values_in_a_run_folder_do_not_enter_the_shared_store()
     {
         using var run = new StoreRig();
-        var expected = StoreRig.Sweep(_campaign, SimulationStore.None.WithRun(run.Folder));
+        var expected = StoreRig.Sweep(_campaign, SimulationStore.None.WithRun(run.Folder, CancellationToken.None));
+        var both = _rig.Open().WithRun(run.Folder, CancellationToken.None);
 
-        Assert.Equal(expected with { PathTicks = 0 }, StoreRig.Sweep(_campaign, _rig.Open().WithRun(run.Folder)));
+        Assert.Equal(expected with { PathTicks = 0 }, StoreRig.Sweep(_campaign, both));
         Assert.Equal(expected, StoreRig.Sweep(_campaign, _rig.Open()));
     }
 
