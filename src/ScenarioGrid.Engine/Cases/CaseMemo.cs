@@ -7,13 +7,24 @@ namespace ScenarioGrid.Engine.Cases;
 /// <summary>Small answers about the cases of a campaign, each of which costs a start of the scenario.</summary>
 /// <remarks>
 /// Several checks ask the same, and a check that began as a <see cref="Guess"/> asks again in its turn. An answer
-/// depends only on the campaign and the request, and is kept for as long as the campaign. Any thread may ask.
+/// depends only on the campaign and the request, so it may be forgotten at any time. Any thread may ask.
 /// </remarks>
 internal sealed class CaseMemo<T>
 {
+    /// <summary>The answers for one campaign. The checks of one configuration need a few thousand.</summary>
+    private const int Capacity = 8192;
+
     private readonly ConditionalWeakTable<Campaign, ConcurrentDictionary<string, T>> _answers = [];
 
     /// <summary>Returns the answer for a case, and computes it if there is none yet.</summary>
-    public T GetOrAdd(Campaign campaign, CaseRequest request, Func<T> compute) =>
-        _answers.GetOrCreateValue(campaign).GetOrAdd(request.ToJson(), _ => compute());
+    public T GetOrAdd(Campaign campaign, CaseRequest request, Func<T> compute)
+    {
+        var answers = _answers.GetOrCreateValue(campaign);
+        if (answers.Count >= Capacity)
+        {
+            answers.Clear();
+        }
+
+        return answers.GetOrAdd(request.ToJson(), _ => compute());
+    }
 }

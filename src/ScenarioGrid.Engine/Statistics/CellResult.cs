@@ -76,16 +76,16 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
     public byte[] ToBytes()
     {
         var error = Encoding.UTF8.GetBytes(Error ?? "");
-        var pathValues = SerialisePathValues();
+        var valueBytes = PathValues.Count == 0 ? 0 : 8 + PathValues.Count * PathValues[0].Length * sizeof(double);
         var bytes = new byte[GetByteCount(Estimates.Length, residuals: Residuals.Count) + error.Length
-            + pathValues.Length + StressCases.Sum(w => GetListByteCount(w.Length))];
+            + valueBytes + StressCases.Sum(w => GetListByteCount(w.Length))];
         var rest = bytes.AsSpan();
         rest[0] = (byte)(FormatVersion | (IsStopped ? StoppedFlag : 0) | (PathValues.Count > 0 ? PathValuesFlag : 0));
         BinaryPrimitives.WriteInt64LittleEndian(rest[CellOffset..], Cell);
         BinaryPrimitives.WriteInt32LittleEndian(rest[ErrorLengthOffset..], Error is null ? -1 : error.Length);
         error.CopyTo(rest[HeaderBytes..]);
-        pathValues.CopyTo(rest[(HeaderBytes + error.Length)..]);
-        rest = rest[(HeaderBytes + error.Length + pathValues.Length)..];
+        WritePathValues(rest.Slice(HeaderBytes + error.Length, valueBytes));
+        rest = rest[(HeaderBytes + error.Length + valueBytes)..];
         BinaryPrimitives.WriteInt32LittleEndian(rest, Residuals.Count);
         rest = rest[4..];
         foreach (var residual in Residuals.SelectMany(n => n))
@@ -184,28 +184,25 @@ public sealed record CellResult(long Cell, Estimate[] Estimates, string? Error)
         }
     }
 
-    /// <summary>Returns the number of columns, the number of paths and the values, or nothing without any.</summary>
-    private byte[] SerialisePathValues()
+    /// <summary>Writes the number of columns, the number of paths and the values, or nothing without any.</summary>
+    private void WritePathValues(Span<byte> to)
     {
         if (PathValues.Count == 0)
         {
-            return [];
+            return;
         }
 
-        var bytes = new byte[8 + PathValues.Count * PathValues[0].Length * sizeof(double)];
-        BinaryPrimitives.WriteInt32LittleEndian(bytes, PathValues.Count);
-        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(4), PathValues[0].Length);
+        BinaryPrimitives.WriteInt32LittleEndian(to, PathValues.Count);
+        BinaryPrimitives.WriteInt32LittleEndian(to[4..], PathValues[0].Length);
         var offset = 8;
         foreach (var column in PathValues)
         {
             foreach (var value in column)
             {
-                BinaryPrimitives.WriteDoubleLittleEndian(bytes.AsSpan(offset), NormaliseNaN(value));
+                BinaryPrimitives.WriteDoubleLittleEndian(to[offset..], NormaliseNaN(value));
                 offset += sizeof(double);
             }
         }
-
-        return bytes;
     }
 
     private static double[][] ReadPathValues(long cell, ref ReadOnlySpan<byte> from)

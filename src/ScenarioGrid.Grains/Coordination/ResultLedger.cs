@@ -200,7 +200,9 @@ internal sealed class ResultLedger(FencedWriter writer, IJobStore store, ILogger
         var index = ShardRecord.GetIndex(outcome.Cell);
         var bytes = outcome.Result;
         var result = CellResult.Read(bytes);
-        var hash = ShardRecord.ComputeHash(result);
+
+        // A result without an error is canonical as it is, and copying a large one would hold up the coordinator.
+        var hash = result.Error is null ? PackedResults.ComputeHash(bytes) : ShardRecord.ComputeHash(result);
         var author = ResultAuthor.Create(silo, outcome.Contributors ?? []);
         var storedHash = shard.Record.GetHash(index);
         var storedAuthor = shard.Record.Verification.GetAuthor(index);
