@@ -37,6 +37,9 @@ internal sealed class CheckWork(Campaign campaign, double exhaustive, TaskCosts 
     /// <summary>The rounds of a check that takes a closer look at what its first round has shown.</summary>
     private const int CheckRounds = 3;
 
+    /// <summary>The rounds in which a growing loss gets up to four waits, each followed by its control.</summary>
+    private const int WaitRounds = 8;
+
     /// <summary>The rounds that locate the value at which a condition fails.</summary>
     private const int BisectionRounds = 10;
 
@@ -68,6 +71,10 @@ internal sealed class CheckWork(Campaign campaign, double exhaustive, TaskCosts 
     public ForecastStage HiddenLosses => costs.PredictCases(
         CheckedCases * (hasUnfinishedStress ? campaign.Paths : ScreenedPaths), CheckRounds,
         length: 1 + costs.ContinuationFactor);
+
+    /// <summary>The further waits that the check of the horizon tries in one case while a loss keeps growing.</summary>
+    public ForecastStage FurtherWaits =>
+        costs.PredictCases(WaitRounds * ScreenedPaths, WaitRounds, costs.ContinuationFactor);
 
     /// <summary>The draws of the assumed inputs.</summary>
     public ForecastStage Assumptions => costs.PredictSmallCases(

@@ -78,7 +78,8 @@ public sealed class RunForecast
 
         var extraPaths = costs.PredictCases(PathBudget.GetTotal(campaign, (long)exhaustive), ExtraPathRounds);
         var cells = (int)Math.Min(MaxCheckedCells, new CellGrid(campaign.Sweep, campaign.Seed).Count);
-        var checkedCells = Enumerable.Repeat<ForecastStage[][]>([[work.Searches], checks], cells).SelectMany(p => p);
+        ForecastStage[][] checkedCell = [[work.Searches], checks, [work.FurtherWaits]];
+        var checkedCells = Enumerable.Repeat(checkedCell, cells).SelectMany(parts => parts);
         _longest = [[work.Refinement + extraPaths], .. checkedCells, [work.Conditions], closing];
     }
 
