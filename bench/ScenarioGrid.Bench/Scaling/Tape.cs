@@ -45,8 +45,9 @@ internal sealed class Tape
     /// <summary>Records a task when its turn comes, unless it is on the tape by then.</summary>
     public Task<Take> RecordAsync(string key, Func<(Take, Piece[])> compute)
     {
+        // A recording may wait for a plan, whose continuations must not queue behind it.
         Task<Take> StartAsync() =>
-            Task.Factory.StartNew(() => Record(key, compute), default, TaskCreationOptions.None, _recorder);
+            Task.Factory.StartNew(() => Record(key, compute), default, TaskCreationOptions.HideScheduler, _recorder);
 
         return _recordings.GetOrAdd(key, _ => new(StartAsync)).Value;
     }
