@@ -11,7 +11,7 @@ namespace ScenarioGrid.Engine.Cases;
 /// </remarks>
 internal sealed class CaseMemo<T>
 {
-    /// <summary>The answers for one campaign. The checks of one configuration need a few thousand.</summary>
+    /// <summary>The number of answers that are kept for one campaign (assumed).</summary>
     private const int Capacity = 8192;
 
     private readonly ConditionalWeakTable<Campaign, ConcurrentDictionary<string, T>> _answers = [];
