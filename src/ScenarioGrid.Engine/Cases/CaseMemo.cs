@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Reuse;
 
 namespace ScenarioGrid.Engine.Cases;
 
@@ -14,7 +15,7 @@ internal sealed class CaseMemo<T>
     /// <summary>The number of answers that are kept for one campaign (assumed).</summary>
     private const int Capacity = 8192;
 
-    private readonly ConditionalWeakTable<Campaign, ConcurrentDictionary<string, T>> _answers = [];
+    private readonly ConditionalWeakTable<Campaign, ConcurrentDictionary<UInt128, T>> _answers = [];
 
     /// <summary>Returns the answer for a case, and computes it if there is none yet.</summary>
     public T GetOrAdd(Campaign campaign, CaseRequest request, Func<T> compute)
@@ -25,6 +26,7 @@ internal sealed class CaseMemo<T>
             answers.Clear();
         }
 
-        return answers.GetOrAdd(request.ToJson(), _ => compute());
+        // The request itself can have thousands of overrides.
+        return answers.GetOrAdd(Fingerprint.Compute(request.ToJson()), _ => compute());
     }
 }

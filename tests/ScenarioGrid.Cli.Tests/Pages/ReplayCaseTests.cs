@@ -45,6 +45,7 @@ public sealed class ReplayCaseTests
     }
 
     [Theory]
+    [Trait("Run", "Nightly")]
     [InlineData("8M USD/d", true)]
     [InlineData("24M USD/d", false)]
     public async Task The_worst_path_is_the_worst_of_all_even_if_the_run_stopped_early(string rate, bool isStopped)

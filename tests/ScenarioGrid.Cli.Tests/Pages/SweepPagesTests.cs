@@ -61,6 +61,7 @@ public sealed class SweepPagesTests
     }
 
     [Theory]
+    [Trait("Run", "Nightly")]
     [InlineData(32, "1024: ")]
     [InlineData(45, "max=\"2025\"")]
     public async Task Replay_reaches_every_configuration_by_its_number(int levels, string last)

@@ -173,6 +173,7 @@ public sealed class WhatIfTextTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public async Task The_limit_that_a_run_lacks_is_offered_until_it_is_accepted()
     {
         await using var site = await PageSite.StartAsync();

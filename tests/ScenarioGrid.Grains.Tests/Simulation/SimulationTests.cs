@@ -54,6 +54,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Divided_cells_end_with_exactly_one_correct_result_under_random_faults()
     {
         var ranges = 0;

@@ -94,6 +94,7 @@ public sealed class GridClientTests(SiloHostTests.TwoSilos silos) : IClassFixtur
     }
 
     [Fact]
+    [Trait("Run", "Nightly")]
     public async Task A_large_sweep_has_the_decision_of_a_local_run_and_a_report_page()
     {
         const string Today = "current: {bridge.liquidity: 20M USD, bridge.settlementTime: 25h}";

@@ -99,6 +99,7 @@ public sealed class RuleCaseTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData("slow-drain", StatusReason.HiddenLoss, false)]
     [InlineData("slow-drain-ends", StatusReason.Checked, true)]
     public async Task A_short_step_hides_no_slow_drain(string name, StatusReason expected, bool statesWait)

@@ -47,6 +47,7 @@ public sealed class AssetNameTests : IDisposable
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public async Task Every_random_name_that_a_book_accepts_gives_a_valid_campaign()
     {
         var names = Gen.String[Gen.Char["aZ09 .-+_/:#,'\"\\{}[]()&!|%@\u20ae"], 1, 8].Select(text => $"t{text}x");

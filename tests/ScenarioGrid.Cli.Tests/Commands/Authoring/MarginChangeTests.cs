@@ -192,6 +192,7 @@ public sealed class MarginChangeTests : IDisposable
     /// <summary>A whale with 300M USD withdraws to its margin of 4 %. A fall of 3 % hands it to the vault.</summary>
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData("0 %", 1e6, 20e6)]
     [InlineData("20 %", 0, 1)]
     public async Task A_withdrawal_margin_protects_the_vault_from_a_whale(string margin, double low, double high)
@@ -206,6 +207,7 @@ public sealed class MarginChangeTests : IDisposable
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData("0.5 %", ExitCode.LimitViolated, 0.05, 0.3)]
     [InlineData("4 %", ExitCode.Ok, 0.6, 0.72)]
     public async Task Generated_traders_use_a_lower_margin(string margin, int exitCode, double low, double high)

@@ -38,6 +38,7 @@ public sealed class ReuseTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Run", "Nightly")]
     public async Task A_search_reuses_its_rounds_and_survives_a_damaged_store()
     {
         Skip.If(OperatingSystem.IsWindows(), "the user's cache cannot be redirected");
@@ -64,6 +65,7 @@ public sealed class ReuseTests : IDisposable
     }
 
     [SkippableFact]
+    [Trait("Run", "Nightly")]
     public async Task More_paths_are_added_to_those_in_the_run_folder_on_a_machine_without_a_cache()
     {
         Skip.If(OperatingSystem.IsWindows(), "the user's cache cannot be redirected");

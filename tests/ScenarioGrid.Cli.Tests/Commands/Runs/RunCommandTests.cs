@@ -80,6 +80,7 @@ public class RunCommandTests(SmallRun run)
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData("sweep={}", true)]
     [InlineData("presets={proposal: {vaults.liquidationThreshold: 70 %}}", true)]
     [InlineData("seed=11", false)]

@@ -34,6 +34,7 @@ public class LibraryFindingsTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData("examples/templates/bridge.yaml")]
     [InlineData("examples/templates/aave-v3.yaml")]
     [InlineData("examples/templates/options.yaml")]

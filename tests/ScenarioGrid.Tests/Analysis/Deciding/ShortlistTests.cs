@@ -128,6 +128,7 @@ public sealed class ShortlistTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData(-1)]
     [InlineData(7)]
     public void A_shortlist_has_the_largest_safe_cap_of_the_whole_ladder(int brokenStep)

@@ -71,6 +71,7 @@ public sealed class OracleShockTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [MemberData(nameof(Oracles))]
     public void No_campaign_passes_that_a_staged_borrower_would_fail(string oracle)
     {

@@ -18,6 +18,7 @@ public sealed class RareLossTests
     private const string Varied = "uncertainties: {fall.size: [-5 %, -10 %]}\nassumptions: {l.debt: [30M USD]}";
 
     [Theory]
+    [Trait("Run", "Nightly")]
     [InlineData(Liquidations, 512, 90, "", "l.badDebt.p99")]
     [InlineData(Tight, 512, 90, "", "l.badDebt.p99")]
     [InlineData(Tight, 256, 40, "", "l.badDebt.mean")]

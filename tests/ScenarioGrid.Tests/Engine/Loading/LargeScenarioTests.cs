@@ -51,6 +51,7 @@ public sealed class LargeScenarioTests
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Three_thousand_instances_can_share_their_settings()
     {
         var text = Header + Repeat("    lend-#: {}\n", 3000) + """

@@ -103,6 +103,7 @@ public class CoupledTheftTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [InlineData("bridge.delayMax.p50 < 1000000d")]
     [InlineData("bridge.delay.mean < 1000000d")]
     [InlineData("bridge.downtime.es75 < 1000000d")]

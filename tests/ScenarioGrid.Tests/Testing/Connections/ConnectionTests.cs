@@ -22,6 +22,7 @@ public class ConnectionTests
 
     [Theory]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     [MemberData(nameof(Consumers))]
     public void Every_connection_of_a_kind_carries_equivalent_events_alike(string kind)
     {
@@ -38,6 +39,7 @@ public class ConnectionTests
 
     [Fact]
     [Trait("Length", "Long")]
+    [Trait("Run", "Nightly")]
     public void Every_relation_holds_somewhere_and_every_exemption_is_needed()
     {
         var results = ListConsumers().SelectMany(Check).ToList();

@@ -8,11 +8,35 @@ namespace ScenarioGrid.Tests.Testing.Relations;
 [Trait("Length", "Long")]
 public class SmallSystemTests
 {
-    public static TheoryData<string> Names => [.. SmallSystem.All.Select(system => system.Name)];
+    public static TheoryData<string> FirstOfFamilies => [.. Families.Select(family => family.First())];
+
+    public static TheoryData<string> Others => [.. Families.SelectMany(family => family.Skip(1))];
+
+    private static IEnumerable<IEnumerable<string>> Families =>
+        SmallSystem.All.Select(system => system.Name).GroupBy(name => name.Split('-')[0]);
 
     [Theory]
-    [MemberData(nameof(Names))]
-    public async Task A_system_obeys_every_relation_that_applies_to_it(string name)
+    [MemberData(nameof(FirstOfFamilies))]
+    public Task The_first_system_of_a_family_obeys_every_relation(string name) => AssertRelationsAsync(name);
+
+    [Theory]
+    [Trait("Run", "Nightly")]
+    [MemberData(nameof(Others))]
+    public Task A_further_system_obeys_every_relation(string name) => AssertRelationsAsync(name);
+
+    [Fact]
+    [Trait("Covers", "EveryKind")]
+    public void Every_kind_with_losses_has_a_limit_in_some_system()
+    {
+        var limited = SmallSystem.All.SelectMany(system => ListLimitedKinds(system.Load()));
+        var withLosses = BuiltInComponents.Catalog.Components.Values
+            .Where(kind => kind.Ports.Any(port => port.HasExposure));
+        var missing = withLosses.Select(kind => kind.Name).Except(limited).ToList();
+
+        Assert.True(missing.Count == 0, $"Add a {nameof(SmallSystem)} that limits {string.Join(", ", missing)}.");
+    }
+
+    private static async Task AssertRelationsAsync(string name)
     {
         var system = SmallSystem.Get(name);
         var checker = system.CreateChecker();
@@ -29,18 +53,6 @@ public class SmallSystemTests
         }
 
         Assert.True(failures.Count == 0, string.Join('\n', failures));
-    }
-
-    [Fact]
-    [Trait("Covers", "EveryKind")]
-    public void Every_kind_with_losses_has_a_limit_in_some_system()
-    {
-        var limited = SmallSystem.All.SelectMany(system => ListLimitedKinds(system.Load()));
-        var withLosses = BuiltInComponents.Catalog.Components.Values
-            .Where(kind => kind.Ports.Any(port => port.HasExposure));
-        var missing = withLosses.Select(kind => kind.Name).Except(limited).ToList();
-
-        Assert.True(missing.Count == 0, $"Add a {nameof(SmallSystem)} that limits {string.Join(", ", missing)}.");
     }
 
     private static IEnumerable<string> ListLimitedKinds(Campaign campaign) =>
