@@ -18,7 +18,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [build, docs, lint, readme, test, smoke]
+        stage: [build, docs, lint, readme, test, bits, smoke]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
