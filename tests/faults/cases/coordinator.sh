@@ -65,8 +65,9 @@ case_F29() {
   stall=$(case_stall_ms)
   expect_max "longest stall in s" "$(to_seconds "$stall")" "$stall_bound"
   check_campaign "$survivor" killed "$healthy_hash"
-  # The number of cases depends on their division, but their work does not.
-  expect_max "path-ticks" "$(sum_path_ticks)" $((healthy_work * 101 / 100))
+  # The number of cases depends on their division, but their work does not. The checks save 4.4 % of the work by using
+  # stored values, which may be lost with the silo.
+  expect_max "path-ticks" "$(sum_path_ticks)" $((healthy_work * 105 / 100))
   # Only a hedge may repeat a case, and it starts before that case is stored.
   expect_max "repeated cases" "$(jq '.repeatedCases // 0' <<<"$counts")" "$(jq '.hedges // 0' <<<"$counts")"
   download_evidence "$survivor" healthy

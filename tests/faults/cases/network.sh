@@ -84,7 +84,7 @@ case_F10() {
   net_up_switched 3
   store_up
   start_silos 3
-  local baseline_ms id rule
+  local baseline_ms id rule look_ups
   submit 1 plain
   start_progress_monitor plain 1 2 3
   await_end
@@ -104,13 +104,15 @@ case_F10() {
     stop_progress_monitor
     stall=$(stall_ms)
     expect_max "longest stall with $rule in s" "$(to_seconds "$stall")" "$stall_bound"
+    check_campaign 1 "$id"
     if [[ $rule == delay=* ]]; then
-      # A delay adds time for each round trip of 160 ms, however fast the CPU is.
-      expect_max "round trips added by $rule" "$((($(duration_ms) - baseline_ms) / 160))" 250
+      # A delay adds time for each round trip of 160 ms, however fast the CPU is. Scheduling may need 250. Besides,
+      # each of the three workers looks for stored values once per task.
+      look_ups=$(jq '(.done + .cases) / 3 | floor' <<<"$counts")
+      expect_max "round trips added by $rule" "$((($(duration_ms) - baseline_ms) / 160))" $((250 + look_ups))
     else
       expect_max "time with $rule, % of the fault-free time" "$(percent_of "$(duration_ms)" "$baseline_ms")" 300
     fi
-    check_campaign 1 "$id"
     [ "$rule" != loss=0.05 ] || expect_equal "silos evicted at 5 % loss" "$(count_evictions)" 0
     : >"$work/switch.rules"
     sleep 1
