@@ -93,8 +93,7 @@ internal sealed class RiskReductionStep : IDecisionStep
     {
         if (cap.Setting is not { } setting)
         {
-            var plan = new ScenarioPlan(campaign);
-            double GetDebt(double[] settings) => new CaseExposure(plan, settings).GetLargest([cap.Instance]);
+            double GetDebt(double[] settings) => DeclaredExposure.GetLargest(campaign, settings, [cap.Instance]);
             return GetDebt(cap.Proposed) > MaxGrowthUnderFirstCap * GetDebt(cap.Current);
         }
 

@@ -62,6 +62,6 @@ public sealed record MeanComparison(string Measure, double Coarse, double Fine, 
 
         var instances = spec.GetMeasuredTerms(measure)
             .Select(term => plan.WiringVariants.ResolveMeasure(campaign.Measures[term], settings).Instance);
-        return new CaseExposure(plan, settings).GetLargest(instances);
+        return DeclaredExposure.GetLargest(campaign, settings, instances);
     }
 }

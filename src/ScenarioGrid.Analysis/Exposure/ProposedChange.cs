@@ -1,5 +1,6 @@
 using ScenarioGrid.Analysis.Pareto;
 using ScenarioGrid.Engine.Campaigns;
+using ScenarioGrid.Engine.Cases;
 using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Kernel.Positions;
 
@@ -64,5 +65,5 @@ public sealed class ProposedChange
 
     /// <summary>Returns the simulated debt or other exposure of an instance.</summary>
     public static double GetDebt(ScenarioPlan plan, EvaluatedCell cell, int lender) =>
-        new CaseExposure(plan, cell.Settings).GetLargest([lender]);
+        DeclaredExposure.GetLargest(plan.Campaign, cell.Settings, [lender]);
 }

@@ -43,7 +43,6 @@ internal sealed class RareLosses(CellInspector inspector, List<UnlimitedLoss> co
     private const string Shortfall99 = "es99";
 
     private readonly Campaign _campaign = inspector.Campaign.WithAllMeasures();
-    private readonly Dictionary<(CaseId Case, int Instance), double> _exposures = [];
 
     private ScenarioPlan Plan => field ??= new ScenarioPlan(_campaign);
 
@@ -196,17 +195,8 @@ internal sealed class RareLosses(CellInspector inspector, List<UnlimitedLoss> co
     private bool IsPartOf(int part, int whole) =>
         LossCoverage.IsPartOf(_campaign.Measures[part], _campaign.Measures[whole]);
 
-    private double GetExposure(RequiredCase required, int measure)
-    {
-        var key = (required.Id, _campaign.Measures[measure].Instance);
-        if (!_exposures.TryGetValue(key, out var exposure))
-        {
-            exposure = new CaseExposure(Plan, required.Request.Settings).GetLargest([key.Instance]);
-            _exposures.Add(key, exposure);
-        }
-
-        return exposure;
-    }
+    private double GetExposure(RequiredCase required, int measure) =>
+        DeclaredExposure.GetLargest(_campaign, required.Request.Settings, [_campaign.Measures[measure].Instance]);
 
     private UnlimitedLoss Describe(Sighting sighting)
     {

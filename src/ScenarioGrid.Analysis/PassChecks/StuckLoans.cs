@@ -31,6 +31,12 @@ internal sealed class StuckLoans(HorizonTrial trial, Campaign wired)
     private List<int> Lenders => field ??= [.. CreditReport.FindOwners(wired)
         .Where(owner => wired.Instances[owner].Kind.Family == Family.Lending && FindLimits(owner).Any())];
 
+    /// <summary>The limits on credit losses, by the name of each instance on which those losses depend.</summary>
+    private ILookup<string, int> LimitsBySource => field ??= (
+        from limit in wired.Limits.Index()
+        from source in StressReach.FindSources(wired.Instances, FindCreditors(limit.Item))
+        select (source.Name, limit.Index)).ToLookup(pair => pair.Name, pair => pair.Index);
+
     /// <summary>Returns the trial in which the markets of the stuck lenders keep moving, or null.</summary>
     public HorizonTrial? CreateTrial()
     {
@@ -78,13 +84,12 @@ internal sealed class StuckLoans(HorizonTrial trial, Campaign wired)
     }
 
     /// <summary>Returns the limits on the credit losses of a lender, or of an instance that depends on it.</summary>
-    private IEnumerable<int> FindLimits(int lender)
-    {
-        bool Depends(MeasureSpec term) => term.Port.IsCreditLoss && term.Port.HasExposure
-            && FindSources(term.Instance).Exists(source => source.Name == wired.Instances[lender].Name);
-        return Enumerable.Range(0, wired.Limits.Count)
-            .Where(limit => wired.GetTerms(wired.Limits[limit]).Any(term => Depends(wired.Measures[term])));
-    }
+    private IEnumerable<int> FindLimits(int lender) => LimitsBySource[wired.Instances[lender].Name];
+
+    /// <summary>Returns the instances whose credit losses a limit includes.</summary>
+    private IEnumerable<int> FindCreditors(LimitSpec limit) => wired.GetTerms(limit)
+        .Select(term => wired.Measures[term]).Where(term => term.Port is { IsCreditLoss: true, HasExposure: true })
+        .Select(term => term.Instance);
 
     /// <summary>Returns an instance and all those that it uses, however indirectly.</summary>
     private List<InstanceSpec> FindSources(int owner) => StressReach.FindSources(wired.Instances, owner);

@@ -262,8 +262,7 @@ internal sealed class UnlimitedLosses(CellInspector inspector)
     {
         var largest = largestFirst.First();
         var measure = _campaign.Measures[largest.Measure];
-        var exposure = new CaseExposure(new ScenarioPlan(_campaign), largest.Case.Request.Settings)
-            .GetLargest([measure.Instance]);
+        var exposure = DeclaredExposure.GetLargest(_campaign, largest.Case.Request.Settings, [measure.Instance]);
 
         // The new limit must also hold when the assumed inputs vary.
         var varied = largest.IsAssumed ? 0 : largest.Ceiling + EstimateShift(largest);

@@ -4,7 +4,6 @@ using ScenarioGrid.Analysis.Refinement;
 using ScenarioGrid.Analysis.Selection;
 using ScenarioGrid.Engine.Campaigns;
 using ScenarioGrid.Engine.Cases;
-using ScenarioGrid.Engine.Simulation;
 using ScenarioGrid.Engine.Statistics;
 using ScenarioGrid.Kernel.Components;
 
@@ -220,7 +219,7 @@ internal sealed class LosingAttackStep : IDecisionStep
     private static double GetHighestProfit(Campaign campaign, double[] settings, CellResult result, string attack)
     {
         var instances = Enumerable.Range(0, campaign.Instances.Count);
-        var exposure = new CaseExposure(new ScenarioPlan(campaign), settings).GetLargest(instances);
+        var exposure = DeclaredExposure.GetLargest(campaign, settings, instances);
         var gain = ExcludingRunner.GetMean(campaign, result, $"{attack}.{WellKnownNames.Ports.PotentialGain}").Value;
         var profit = ExcludingRunner.GetProfit(campaign, result, attack);
         return profit.WidenForRepeatedTest().High + RuleOfThree * double.MaxNumber(exposure, gain) / profit.Paths;

@@ -30,13 +30,13 @@ public static class StressReach
         return victims;
     }
 
-    /// <summary>Returns the instance at a position, and all that it uses, however indirectly.</summary>
+    /// <summary>Returns the instances at some positions, and all that they use, however indirectly.</summary>
     /// <param name="system">All instances, with resolved slots.</param>
-    /// <param name="user">The position.</param>
-    public static List<InstanceSpec> FindSources(IReadOnlyList<InstanceSpec> system, int user)
+    /// <param name="users">The positions.</param>
+    public static List<InstanceSpec> FindSources(IReadOnlyList<InstanceSpec> system, params IEnumerable<int> users)
     {
         var byName = system.ToLookup(spec => spec.Name, StringComparer.Ordinal);
-        var names = Graph.Reach([system[user].Name], name => byName[name].SelectMany(ListUsed));
+        var names = Graph.Reach(users.Select(user => system[user].Name), name => byName[name].SelectMany(ListUsed));
         return [.. system.Where(spec => names.Contains(spec.Name))];
     }
 

@@ -35,10 +35,6 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
     public static bool IsExposed(Campaign campaign, int measure, int sign) =>
         IsExposed(campaign, measure, sign, new Lazy<HashSet<int>>(() => StressReach.FindRobbed(campaign)));
 
-    /// <summary>Returns the largest amount in USD that any of some instances holds, lends or insures, or 0.</summary>
-    public double GetLargest(IEnumerable<int> instances) =>
-        instances.Max(instance => GetDeclared(instance, loss: null)) ?? 0;
-
     /// <summary>Returns the path that the limits on one side of a measure must allow for, or null.</summary>
     /// <param name="measure">The index of the measure.</param>
     /// <param name="sign">1 for upper limits, and -1 for lower limits.</param>
@@ -156,13 +152,10 @@ public sealed class CaseExposure(ScenarioPlan plan, double[] settings)
         return amount;
     }
 
-    private double? GetDeclared(int instance, Lane? loss) =>
-        Instances[instance].Component.GetExposure(loss, plan.Campaign.Grid.Horizon);
-
     private double? FindAmount(int instance, Lane? loss, HashSet<int> visited)
     {
         var specs = plan.WiringVariants.ResolveSlots(settings);
-        var amount = GetDeclared(instance, loss);
+        var amount = Instances[instance].Component.GetExposure(loss, plan.Campaign.Grid.Horizon);
         if (amount is not null && !specs[instance].Kind.IsAttack)
         {
             return amount;

@@ -1,3 +1,5 @@
+using ScenarioGrid.Analysis;
+using ScenarioGrid.Analysis.Assessment;
 using ScenarioGrid.Analysis.Deciding;
 using ScenarioGrid.Analysis.Tactics;
 using ScenarioGrid.Engine.Campaigns;
@@ -9,6 +11,7 @@ using ScenarioGrid.Kernel.Components;
 using ScenarioGrid.Kernel.Numerics;
 using ScenarioGrid.Kernel.Units;
 using ScenarioGrid.Models;
+using ScenarioGrid.Tests.Reporting;
 
 namespace ScenarioGrid.Tests.Analysis.Tactics;
 
@@ -57,6 +60,13 @@ public sealed class ScenarioStartTests
     }
 
     [Fact]
+    [Trait("Length", "Long")]
+    public async Task A_report_builds_no_more_scenarios_for_many_lenders_than_for_one()
+    {
+        Assert.Equal(await CountForReportAsync(lenders: 1), await CountForReportAsync(lenders: 12));
+    }
+
+    [Fact]
     public void Another_tactic_starts_the_whole_scenario_only_if_other_instances_would_notice_it()
     {
         var plan = CreatePlan(TestCampaigns.Parse(Echoes, Catalog));
@@ -92,6 +102,37 @@ public sealed class ScenarioStartTests
         }
 
         Assert.InRange(kinds.Count, 7, int.MaxValue);
+    }
+
+    private static async Task<int> CountForReportAsync(int lenders)
+    {
+        var result = await CampaignRunner.RunAsync(TestCampaigns.Parse($$"""
+            version: 1
+            campaign: lenders
+            paths: 8
+            scenario:
+              horizon: 2h
+              tick: 1h
+              instances:
+                eth: {kind: gbm-market}
+                feed: {kind: push-feed, market: eth}
+                pool: {kind: constant-product-venue, market: eth}
+                bystander: {kind: start-bystander}
+                lend-*: {kind: cdp-lending, oracle: feed, router: pool, debt: 10M USD, cohorts: 4}
+            {{string.Concat(Enumerable.Range(0, lenders).Select(number => $"    lend-{number}: {{}}\n"))}}
+              stress:
+                - {at: 0h, shock: price-jump, market: eth, size: -60 %, fall: 0s}
+            measures: {loss: lend-*.badDebt}
+            limits: [loss.p50 < 1 USD]
+            """, Catalog));
+        var outcome = new RunOutcome(
+            result.Campaign, result.Grid, result.Results, result.Frontier, result.Assessment, new("", "", "", "", ""));
+        Scenarios = 0;
+
+        var losses = outcome.Summarise().Losses;
+
+        Assert.Equal(lenders, losses.Where(loss => loss.Share > 0).DistinctBy(loss => loss.Instance).Count());
+        return Scenarios;
     }
 
     private static ScenarioPlan CreatePlan(Campaign campaign) => new(campaign with { Measures = [] }, Vec.MaxWidth);
